@@ -86,5 +86,8 @@ public final class Annotations {
     /** On the zone's settings: the installation supports suspensions, and its roles let routers list them. */
     public static final String SUSPENSIONS = PREFIX + "suspensions";
 
+    /** On a replica: the containers whose image tags have no pinned digest yet, as a JSON object. */
+    public static final String UNPINNED = ApiGroup.GROUP + "/unpinned-images";
+
     private Annotations() {}
 }

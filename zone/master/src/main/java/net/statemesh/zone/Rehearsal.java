@@ -101,10 +101,12 @@ final class Rehearsal {
                 Allowance.UNLIMITED,
                 node -> NodeLife.READY,
                 node -> Optional.empty(),
+                node -> true,
                 "",
                 NAME,
                 now,
-                now));
+                now,
+                List.of()));
     }
 
     private static Node node() {

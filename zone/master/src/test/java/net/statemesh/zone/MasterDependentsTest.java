@@ -292,7 +292,7 @@ class MasterDependentsTest extends MasterFixture {
 
     /** The volume controller gives a claim with this label the volume that was taken from it. */
     private void claimOfStoppedApp() {
-        deployStopped("db", new Mounts.Volume("data", "/data", new Quantity("1Gi"), null));
+        deployStopped("db", new Mounts.Volume("data", "/data", new Quantity("1Gi"), null, false));
         claim("db-data").delete();
         awaitNudged(
                 zone.admin().resources(Application.class).inNamespace(project).withName("db"),
@@ -301,7 +301,7 @@ class MasterDependentsTest extends MasterFixture {
     }
 
     private void namedClaim() {
-        deployStopped("reader", new Mounts.Volume("lost", "/data", null, null));
+        deployStopped("reader", new Mounts.Volume("lost", "/data", null, null, false));
         assertThat(claim("lost").get()).isNull();
     }
 

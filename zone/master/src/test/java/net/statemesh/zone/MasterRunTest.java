@@ -56,7 +56,7 @@ class MasterRunTest extends MasterFixture {
                 web("shop:1")
                         .containers(List.of(container("shop:1")
                                 .withEnv(List.of(EnvVariable.of("A", "1"), EnvVariable.of("B", "old")))))
-                        .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity("1Gi"), null)))
+                        .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity("1Gi"), null, false)))
                         .build());
         awaitPhase("shop", Phase.SERVING);
         Resource<Run> run = start("shop", null);

@@ -44,6 +44,7 @@ public final class ImageProxy {
     private final VerifiedImages verified;
     private final PullWatcher watcher;
     private final ScratchPull scratch;
+    private final KubeletReplicas replicas;
     private final ActivePulls pulls = new ActivePulls();
 
     /** {@code root} is containerd's data folder, which also holds the record of verified images. */
@@ -58,7 +59,9 @@ public final class ImageProxy {
         this.zoneRegistry = zoneRegistry;
         images = ImageServiceGrpc.newBlockingStub(containerd.channel());
         snapshots = new ImageLayers(containerd);
-        verified = new VerifiedImages(root, new CriRuntime(containerd)::images);
+        CriRuntime runtime = new CriRuntime(containerd);
+        verified = new VerifiedImages(root, runtime::images);
+        replicas = new KubeletReplicas(runtime::image, runtime::observe);
         watcher = new PullWatcher(disk);
         scratch = new ScratchPull(runtimes, snapshots, watcher);
     }
@@ -130,12 +133,12 @@ public final class ImageProxy {
     private final class Calls extends ImageServiceGrpc.ImageServiceImplBase {
         @Override
         public void pullImage(PullImageRequest request, StreamObserver<PullImageResponse> response) {
-            respond(response, () -> pull(request));
+            respond(response, () -> replicas.checked(request, pull(replicas.asFirstRun(request))));
         }
 
         @Override
         public void imageStatus(ImageStatusRequest request, StreamObserver<ImageStatusResponse> response) {
-            respond(response, () -> status(request));
+            respond(response, () -> replicas.checked(request, status(request)));
         }
 
         @Override

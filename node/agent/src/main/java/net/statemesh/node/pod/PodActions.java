@@ -5,14 +5,15 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.statemesh.api.Reason;
+import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.ContainerOverrides;
 import net.statemesh.api.application.ImageVolumes;
 import net.statemesh.api.error.StateMeshException;
@@ -29,6 +30,7 @@ import net.statemesh.node.cri.PodView;
 import net.statemesh.node.cri.SandboxView;
 import net.statemesh.node.cri.wire.ContainerConfig;
 import net.statemesh.node.cri.wire.PodSandboxConfig;
+import net.statemesh.node.image.FirstImages;
 import net.statemesh.node.image.ImagePull;
 import net.statemesh.node.probe.ProbeKind;
 import net.statemesh.node.probe.ProbeState;
@@ -133,11 +135,18 @@ final class PodActions {
 
     private UnaryOperator<PodMemory> ensureImage(Action.EnsureImage action, Target target) throws ActionFailed {
         Container container = target.container(action.container());
+        String first = FirstImages.of(container.getImage(), annotations(target.pod()), target.view()::containers);
         try {
             String image = node.images()
                     .ensure(
                             target.pod(),
-                            container,
+                            first.equals(container.getImage())
+                                    ? container
+                                    : container
+                                            .edit()
+                                            .withImage(first)
+                                            .withImagePullPolicy("IfNotPresent")
+                                            .build(),
                             config(target.pod(), attempt(target)),
                             references(target.pod()),
                             name -> node.events().normal(target.pod(), "Pulling", "Pulling image \"" + name + "\""));
@@ -149,6 +158,10 @@ final class PodActions {
             node.events().warning(target.pod(), "Failed", "Failed to pull image: " + e.sentence());
             throw new ActionFailed(Failure.IMAGE_PULL, e.sentence(), e);
         }
+    }
+
+    private static Map<String, String> annotations(Pod pod) {
+        return Absent.map(pod.getMetadata().getAnnotations());
     }
 
     private static int attempt(Target target) {
@@ -197,14 +210,15 @@ final class PodActions {
         return memory -> memory.imageUsed(action.container());
     }
 
-    /** Returns the image with the pod's user override, and warns about declared volumes that would lose their data. */
+    /** Returns the image with the pod's user override, or refuses one whose declared volumes would lose their data. */
     private Optional<ImageView> image(Action.StartContainer action, Container container, Pod pod) {
         Optional<ImageView> image = runtime.image(action.imageRef());
-        List<String> mounted = container.getVolumeMounts().stream()
-                .map(VolumeMount::getMountPath)
-                .toList();
-        ImageVolumes.warnings(image.map(ImageView::volumes).orElse(List.of()), mounted)
-                .forEach(warning -> node.events().warning(pod, Reason.IMAGE_VOLUME_NOT_PERSISTENT, warning));
+        ImageVolumes.refusal(
+                        annotations(pod), () -> image.map(ImageView::volumes).orElse(List.of()))
+                .ifPresent(refusal -> {
+                    throw new StateMeshException(
+                            NodeErrors.POD_REFUSED, "The container is not started: " + refusal + ".");
+                });
         Optional<String> user = ContainerOverrides.user(pod, container.getName());
         return user.isEmpty()
                 ? image

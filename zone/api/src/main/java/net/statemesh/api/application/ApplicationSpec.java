@@ -12,6 +12,8 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -466,6 +468,18 @@ public record ApplicationSpec(
                 .stopped(other.stopped)
                 .autoscaling(other.autoscaling)
                 .canaryPercent(other.canaryPercent)
+                .build();
+    }
+
+    /** The init containers, and then the others. */
+    public Stream<ContainerSpec> allContainers() {
+        return Stream.concat(initContainers.stream(), containers.stream());
+    }
+
+    public ApplicationSpec mapContainers(UnaryOperator<ContainerSpec> change) {
+        return toBuilder()
+                .initContainers(initContainers.stream().map(change).toList())
+                .containers(containers.stream().map(change).toList())
                 .build();
     }
 

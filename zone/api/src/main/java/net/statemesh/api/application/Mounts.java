@@ -49,7 +49,11 @@ public final class Mounts {
             @Size(max = 253)
             @JsonPropertyDescription("StorageClass of a new volume. Defaults to the zone's default class.")
             @Nullable
-            String storageClass) {
+            String storageClass,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+            @JsonPropertyDescription("If true, the containers cannot change the files.")
+            boolean readOnly) {
         /** The name of its PersistentVolumeClaim. */
         public String claim(String application) {
             return size == null ? name : application + "-" + name;

@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable copy of one accepted application spec.
+ * A copy of one accepted application spec. It changes only when one of its variables becomes a secret.
  *
  * @param number counts from 1 within the application
  * @param generation the application's generation at that time

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The spec that a rollback writes, whether a user or the master starts it. The code and its settings come from the
  * earlier release. The scale, the schedules, the guards and the storage stay as they are. A guard or a store that only
- * the earlier release has returns with it, because its code may rely on them.
+ * the earlier release has returns with it, because its code may rely on them. A variable that has become a secret
+ * stays one.
  */
 public final class RollbackSpec {
     private final ApplicationSpec current;
@@ -32,7 +33,7 @@ public final class RollbackSpec {
     }
 
     private ApplicationSpec spec() {
-        return earlier.operatedAs(current).toBuilder()
+        return SecretVariables.concealed(earlier, current).operatedAs(current).toBuilder()
                 .schedules(current.schedules())
                 .entrypoints(entrypoints())
                 .access(current.access() == null ? earlier.access() : current.access())

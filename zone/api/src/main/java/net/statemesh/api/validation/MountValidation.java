@@ -28,13 +28,16 @@ final class MountValidation {
 
     void check(String application, ApplicationSpec spec) {
 
-        Violations.Unique claims = violations.new Unique("a volume that the application names once");
+        Violations.Unique claims = violations
+        .new Unique(
+                "a volume that is not mounted at another path; give each path a volume of its own, or mount one at a folder above both");
         each("volumes", spec.volumes(), (field, volume) -> {
-            claims.check(field + ".name", volume.claim(application));
+            claims.check(field + ".name", volume.claim(application), volume.name());
             path(field, volume.path(), false);
             Optional.ofNullable(volume.size()).ifPresent(size -> size(field, size));
         });
-        Violations.Unique fileSystems = violations.new Unique("a file system that the application names once");
+        Violations.Unique fileSystems = violations
+        .new Unique("a file system that is not mounted at another path; mount it once, at a folder above both");
         each("shared", spec.shared(), (field, shared) -> {
             violations.require(
                     FileSystemValidation.isName(shared.name()),

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ImagePins;
+import net.statemesh.api.application.ImageVolumes;
 
 /**
  * The annotations that customers may put on pods. Kubelets, container runtimes and network plugins take instructions
@@ -41,6 +43,7 @@ public final class PodAnnotations {
     public static List<Violation> check(ApplicationSpec spec) {
         return spec.annotations().keySet().stream()
                 .filter(key -> RESERVED_KEY.matcher(key).matches() && !ALLOWED.contains(key))
+                .filter(key -> !key.startsWith(ImagePins.PULL) && !key.equals(ImageVolumes.DISPOSABLE))
                 .sorted()
                 .map(key -> new Violation("spec.annotations", key, ACCEPTED))
                 .toList();

@@ -50,7 +50,7 @@ final class ResourceValidation {
             if (equals(CPU)) {
                 return "cores greater than 0, at most " + MAX_CPU_MILLIS / 1000 + ", for example 500m or 2";
             }
-            return "bytes, at least " + Quantities.ofBytes(least) + ", for example "
+            return "a size with its unit, at least " + Quantities.ofBytes(least) + ", for example "
                     + meant(given.toString())
                             .filter(this::has)
                             .map(Quantity::toString)

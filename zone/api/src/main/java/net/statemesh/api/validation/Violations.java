@@ -56,7 +56,12 @@ final class Violations {
         }
 
         void check(String field, Object value) {
-            require(seen.add(value), field, value, accepted);
+            check(field, value, value);
+        }
+
+        /** @param written the value as the user wrote it */
+        void check(String field, Object value, Object written) {
+            require(seen.add(value), field, written, accepted);
         }
     }
 }

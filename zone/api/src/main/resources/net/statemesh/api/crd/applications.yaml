@@ -1516,6 +1516,9 @@ spec:
                     path:
                       maxLength: 1024
                       type: "string"
+                    readOnly:
+                      description: "If true, the containers cannot change the files."
+                      type: "boolean"
                     size:
                       anyOf:
                       - type: "integer"

@@ -1533,6 +1533,10 @@ spec:
                         path:
                           maxLength: 1024
                           type: "string"
+                        readOnly:
+                          description: "If true, the containers cannot change the\
+                            \ files."
+                          type: "boolean"
                         size:
                           anyOf:
                           - type: "integer"
@@ -1590,6 +1594,10 @@ spec:
                 - "message"
                 - "reason"
                 - "release"
+                type: "object"
+              images:
+                additionalProperties:
+                  type: "string"
                 type: "object"
               progressedAt:
                 type: "string"

@@ -49,9 +49,9 @@ class RollbackSpecTest {
 
     @Test
     void storageStaysMountedAndWhatTheEarlierCodeUsedReturns() {
-        Mounts.Volume restored = new Mounts.Volume("restored", "/data", null, null);
-        Mounts.Volume uploads = new Mounts.Volume("uploads", "/uploads", SIZE, null);
-        Mounts.Volume index = new Mounts.Volume("index", "/index", SIZE, null);
+        Mounts.Volume restored = new Mounts.Volume("restored", "/data", null, null, false);
+        Mounts.Volume uploads = new Mounts.Volume("uploads", "/uploads", SIZE, null, false);
+        Mounts.Volume index = new Mounts.Volume("index", "/index", SIZE, null, false);
         List<Mounts.Shared> media = List.of(new Mounts.Shared("media", "/media", false));
 
         assertThat(RollbackSpec.of(
@@ -60,7 +60,7 @@ class RollbackSpecTest {
                                 .shared(media)
                                 .build(),
                         shop(1, 80)
-                                .volumes(List.of(index, new Mounts.Volume("data", "/data", SIZE, null)))
+                                .volumes(List.of(index, new Mounts.Volume("data", "/data", SIZE, null, false)))
                                 .scratch(List.of(new Mounts.Scratch("/uploads", SIZE)))
                                 .build()))
                 .isEqualTo(shop(1, 80)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
+import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ContainerSpec;
@@ -17,7 +18,7 @@ class MountValidationTest {
     private static List<String> mistakes(int replicas, String volumePath, String size, Mounts.File... files) {
         ApplicationSpec spec = ApplicationSpec.of(ContainerSpec.of("db", "db:1"))
                 .replicas(replicas)
-                .volumes(List.of(new Mounts.Volume("data", volumePath, new Quantity(size), null)))
+                .volumes(List.of(new Mounts.Volume("data", volumePath, new Quantity(size), null, false)))
                 .files(List.of(files))
                 .build();
         return ApplicationValidation.check(
@@ -44,6 +45,20 @@ class MountValidationTest {
                         file("/etc/app/a", true),
                         file("/etc/app/b", true)))
                 .isEmpty();
+    }
+
+    @Test
+    void volumeAtTwoPathsIsRefusedUnderItsOwnName() {
+        ApplicationSpec spec = ApplicationSpec.of(ContainerSpec.of("db", "db:1"))
+                .volumes(Stream.of("/a", "/b")
+                        .map(path -> new Mounts.Volume("data", path, new Quantity("1Gi"), null, false))
+                        .toList())
+                .build();
+        Violations violations = new Violations();
+
+        new MountValidation(violations).check("db", spec);
+
+        assertThat(violations.list().getFirst().sentence()).contains("is 'data'", "give each path a volume of its own");
     }
 
     @Test

@@ -19,7 +19,7 @@ class ProjectValidationTest {
                 .satisfies(
                         violation -> assertThat(violation.sentence())
                                 .startsWith(
-                                        "spec.quota.memory is '512m': the accepted value is bytes, at least 6Mi, for example 512Mi"));
+                                        "spec.quota.memory is '512m': the accepted value is a size with its unit, at least 6Mi, for example 512Mi"));
         assertThat(check("0")).isEmpty();
         assertThat(check("2Gi")).isEmpty();
         assertThat(ProjectValidation.check(ProjectSpec.ownedBy("alice"))).isEmpty();

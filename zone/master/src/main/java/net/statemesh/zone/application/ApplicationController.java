@@ -2,8 +2,11 @@
 package net.statemesh.zone.application;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +24,7 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.PortPool;
 import net.statemesh.api.node.NodeLife;
+import net.statemesh.api.node.TrustTier;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectQuota;
 import net.statemesh.api.project.ProjectSpec;
@@ -42,6 +46,7 @@ import net.statemesh.zone.plan.application.Action;
 import net.statemesh.zone.plan.application.Allowance;
 import net.statemesh.zone.plan.application.ApplicationPlanner;
 import net.statemesh.zone.plan.application.Claims;
+import net.statemesh.zone.plan.application.LastApplied;
 import net.statemesh.zone.plan.application.Observation;
 import net.statemesh.zone.plan.application.Plan;
 import net.statemesh.zone.plan.application.PortAllocation;
@@ -205,6 +210,11 @@ public final class ApplicationController implements AutoCloseable {
             assignId(application);
             return;
         }
+        Optional<String> concealment = LastApplied.concealingPatch(application);
+        if (concealment.isPresent()) {
+            client.resource(application).patch(PatchContext.of(PatchType.JSON_MERGE), concealment.get());
+            return; // The write requeues the application.
+        }
         String id = status.id();
         addresses.grant(key, application, status, () -> planAndApply(key, application, status, id));
     }
@@ -283,6 +293,7 @@ public final class ApplicationController implements AutoCloseable {
                 quota == null ? Allowance.UNLIMITED : Allowance.left(quota, pods.ofProject(key.namespace()), nodes),
                 nodes,
                 node -> drainedBy.apply(key, node),
+                this::isVouched,
                 refusal,
                 actor,
                 watchingSince,
@@ -290,6 +301,11 @@ public final class ApplicationController implements AutoCloseable {
                 cache.runsOfApplication(key).stream()
                         .filter(run -> isOwnedBy(run, uid))
                         .toList());
+    }
+
+    private boolean isVouched(String name) {
+        Node node = cache.nodes().getIndexer().getByKey(name);
+        return node != null && TrustTier.of(node) == TrustTier.VOUCHED;
     }
 
     private List<Violation> violations(Application application, @Nullable ProjectSpec project) {

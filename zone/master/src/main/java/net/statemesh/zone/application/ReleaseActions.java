@@ -4,10 +4,14 @@ package net.statemesh.zone.application;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.Reason;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseFailure;
+import net.statemesh.api.application.ReleaseSpec;
 import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.event.EventRecorder;
@@ -46,6 +50,7 @@ public final class ReleaseActions {
                 case ReleaseAction.Report(Release release, ReleaseStatus status) ->
                     report(written.latest(release), status);
                 case ReleaseAction.RollBack rollback -> rollBack(application, rollback);
+                case ReleaseAction.Conceal(Release release, ReleaseSpec spec) -> conceal(written.latest(release), spec);
                 case ReleaseAction.Forget(Release release) -> forget(release);
             }
         }
@@ -82,12 +87,7 @@ public final class ReleaseActions {
         if (lines.isEmpty()) {
             return status;
         }
-        return new ReleaseStatus(
-                status.state(),
-                status.readyReplicas(),
-                status.progressedAt(),
-                status.servedAt(),
-                failure.withLogLines(lines));
+        return status.withFailure(failure.withLogLines(lines));
     }
 
     private void rollBack(Application application, ReleaseAction.RollBack rollback) {
@@ -107,6 +107,25 @@ public final class ReleaseActions {
                 Reason.ROLLED_BACK,
                 "release " + number(from) + " was rolled back to release " + number(to) + ": " + failure.reason() + ": "
                         + failure.message());
+    }
+
+    /** The other copies go first, because nothing recalls the variables after the update. */
+    private void conceal(Release release, ReleaseSpec spec) {
+        List<EnvVariable> kept = variables(spec).toList();
+        new VariableCopies(client, release.getMetadata().getNamespace(), spec.application())
+                .remove(variables(release.getSpec())
+                        .filter(variable -> !kept.contains(variable))
+                        .map(EnvVariable::name)
+                        .collect(Collectors.toSet()));
+        Release changed = new Release();
+        changed.setMetadata(release.getMetadata());
+        changed.setSpec(spec);
+        changed.setStatus(release.getStatus());
+        written.wrote(client.resource(changed).update());
+    }
+
+    private static Stream<EnvVariable> variables(ReleaseSpec spec) {
+        return spec.template().containers().getFirst().env().stream();
     }
 
     private void forget(Release release) {

@@ -141,8 +141,8 @@ record DomainVerifier(
         return application.getSpec().entrypoints().stream()
                         .anyMatch(each -> each.host() == null && !each.speaks().hasOwnPort())
                 ? Optional.empty()
-                : Optional.of(
-                        "Application '" + name + "' has no entrypoint on its generated host. Deploy it with --port.");
+                : Optional.of("Application '" + name
+                        + "' has no public port. Give it one, which creates an entrypoint on its generated host.");
     }
 
     /** Returns when the certificate is due, or empty if the domain waits for its owner. */

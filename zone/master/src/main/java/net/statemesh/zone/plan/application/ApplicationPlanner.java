@@ -316,12 +316,13 @@ public final class ApplicationPlanner {
             return 0;
         }
         PodBlueprint blueprint = blueprint(application, revision);
+        ReplicaImages images = new ReplicaImages(seen, application.getSpec(), revision);
         Pod first = blueprint.pod(numbers.next());
         int allowed = Math.min(wanted, seen.allowance().fits(first));
         withheldByQuota += wanted - allowed;
         for (int i = 0; i < Math.min(allowed, MAX_CREATES); i++) {
             Pod pod = i == 0 ? first : blueprint.pod(numbers.next());
-            actions.add(new Action.Create(pod, Reason.REPLICA_CREATED));
+            actions.add(new Action.Create(images.applyTo(pod), Reason.REPLICA_CREATED));
         }
         return wanted - allowed;
     }

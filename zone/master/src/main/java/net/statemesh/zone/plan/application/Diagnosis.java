@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import net.statemesh.api.ImagePulls;
 import net.statemesh.api.KubeletCache;
 import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
+import net.statemesh.api.application.ImageVolumes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +67,7 @@ public final class Diagnosis {
                 });
     }
 
-    private static Stream<ContainerStatus> statuses(Pod pod) {
+    static Stream<ContainerStatus> statuses(Pod pod) {
         return pod.getStatus() == null
                 ? Stream.empty()
                 : Stream.concat(
@@ -89,6 +91,15 @@ public final class Diagnosis {
 
     private static Optional<Trouble> waiting(Pod pod, ContainerStatus status, ContainerStateWaiting waiting) {
         String reason = Objects.requireNonNullElse(waiting.getReason(), "");
+        List<String> uncovered = ImageVolumes.pathsIn(Objects.requireNonNullElse(waiting.getMessage(), ""));
+        if (!uncovered.isEmpty() && !reason.equals(CRASH_BACK_OFF)) {
+            return Optional.of(new Trouble(
+                    Reason.CONTAINER_NOT_STARTED,
+                    "container '" + status.getName() + "' cannot be started: "
+                            + words(ImageVolumes.sentence(uncovered), reason)
+                            + "; mount a volume or a file system there, or a scratch folder if the data need not last",
+                    true));
+        }
         if (PULL_FAILURES.contains(reason)) {
             boolean isInterrupted = ImagePulls.isInterruption(waiting.getMessage());
             return Optional.of(new Trouble(

@@ -55,7 +55,8 @@ public final class MountBlueprint {
                         null,
                         new VolumeBuilder()
                                 .withNewPersistentVolumeClaim(
-                                        each.claim(application.getMetadata().getName()), false)));
+                                        each.claim(application.getMetadata().getName()), false),
+                        each.readOnly()));
         spec.scratch()
                 .forEach(each -> add(
                         each.path(),
@@ -86,7 +87,8 @@ public final class MountBlueprint {
                         null,
                         new VolumeBuilder()
                                 .withNewPersistentVolumeClaim(
-                                        FileSystemNames.sharedClaim(each.name()), each.readOnly())));
+                                        FileSystemNames.sharedClaim(each.name()), each.readOnly()),
+                        each.readOnly()));
     }
 
     List<Volume> volumes() {
@@ -194,12 +196,17 @@ public final class MountBlueprint {
     }
 
     private void add(String path, @Nullable String subPath, VolumeBuilder volume) {
+        add(path, subPath, volume, false);
+    }
+
+    private void add(String path, @Nullable String subPath, VolumeBuilder volume, boolean readOnly) {
         String name = "mount-" + volumes.size();
         volumes.add(volume.withName(name).build());
         mounts.add(new VolumeMountBuilder()
                 .withName(name)
                 .withMountPath(path)
                 .withSubPath(subPath)
+                .withReadOnly(readOnly ? true : null)
                 .build());
     }
 

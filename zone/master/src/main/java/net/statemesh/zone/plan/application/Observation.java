@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Release;
@@ -22,6 +23,7 @@ import net.statemesh.api.validation.Violation;
  * @param runs the runs that the master started for it
  * @param violations why the spec is invalid
  * @param drainedBy returns the actor that drains a node, if any
+ * @param isVouched whether the zone's administrator vouches for a node
  * @param refusal the API server's message if it has just rejected a pod, or else empty
  * @param actor the actor in conditions
  * @param watchingSince when this master started observing; earlier time does not count towards deadlines
@@ -36,42 +38,12 @@ public record Observation(
         Allowance allowance,
         Function<String, NodeLife> nodes,
         Function<String, Optional<String>> drainedBy,
+        Predicate<String> isVouched,
         String refusal,
         String actor,
         Instant watchingSince,
         Instant now,
         List<Run> runs) {
-    public Observation(
-            Application application,
-            String id,
-            List<Pod> pods,
-            List<Release> releases,
-            ZoneSettings zone,
-            List<Violation> violations,
-            Allowance allowance,
-            Function<String, NodeLife> nodes,
-            Function<String, Optional<String>> drainedBy,
-            String refusal,
-            String actor,
-            Instant watchingSince,
-            Instant now) {
-        this(
-                application,
-                id,
-                pods,
-                releases,
-                zone,
-                violations,
-                allowance,
-                nodes,
-                drainedBy,
-                refusal,
-                actor,
-                watchingSince,
-                now,
-                List.of());
-    }
-
     /** Returns whether the API server has just rejected a pod for a quota, other than one that pauses the project. */
     boolean isRefusedByQuota() {
         return refusal.contains("exceeded quota") && Pause.inRefusal(refusal).isEmpty();
@@ -95,6 +67,7 @@ public record Observation(
                 allowance,
                 nodes,
                 drainedBy,
+                isVouched,
                 refusal,
                 actor,
                 watchingSince,

@@ -4,6 +4,7 @@ package net.statemesh.zone.plan.application;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseFailure;
+import net.statemesh.api.application.ReleaseSpec;
 import net.statemesh.api.application.ReleaseStatus;
 
 /** An action on an application's releases. */
@@ -19,6 +20,9 @@ public sealed interface ReleaseAction {
             return ReleaseHistory.restored(from, to);
         }
     }
+
+    /** Replaces the spec of a release that shows the value of a variable that has become a secret. */
+    record Conceal(Release release, ReleaseSpec spec) implements ReleaseAction {}
 
     /** Deletes an old release. */
     record Forget(Release release) implements ReleaseAction {}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.application;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -11,9 +12,11 @@ import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.CurrentRelease;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.application.ReleaseFailure;
+import net.statemesh.api.application.ReleaseSpec;
 import net.statemesh.api.application.ReleaseState;
 import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.api.application.RollbackSpec;
+import net.statemesh.api.application.SecretVariables;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +119,7 @@ final class ReleaseHistory {
 
     /**
      * Returns the template with which the master replaces a failed release. If the failed release's pods would stay the
-     * same, its storage is the cause, and the earlier storage returns too.
+     * same, its storage or a Secret that has never served is the cause, and the earlier state of both returns too.
      */
     static ApplicationSpec restored(Release failed, Release earlier) {
         ApplicationSpec from = failed.getSpec().template();
@@ -124,7 +127,11 @@ final class ReleaseHistory {
         ApplicationSpec restored = RollbackSpec.of(from, to);
         return Revision.of(restored).equals(Revision.of(from))
                 ? RollbackSpec.of(
-                        from.toBuilder().volumes(List.of()).shared(List.of()).build(), to)
+                        from.mapContainers(container -> container.withEnv(List.of())).toBuilder()
+                                .volumes(List.of())
+                                .shared(List.of())
+                                .build(),
+                        to)
                 : restored;
     }
 
@@ -135,6 +142,34 @@ final class ReleaseHistory {
                         .filter(failure -> numbered(failure.rolledBackTo())
                                 .filter(earlier -> hasContent(release, restored(failed, earlier)))
                                 .isPresent()));
+    }
+
+    /** Conceals each variable that the current release, or a later one that served, takes from a Secret. */
+    List<ReleaseAction> concealments(Release current) {
+        List<ApplicationSpec> later = new ArrayList<>(List.of(current.getSpec().template()));
+        List<ReleaseAction> actions = new ArrayList<>();
+        for (Release release : releases.reversed()) {
+            ReleaseSpec spec = release.getSpec();
+            if (spec.number().equals(current.getSpec().number())) {
+                continue;
+            }
+            ApplicationSpec template = later.stream().reduce(spec.template(), SecretVariables::concealed);
+            if (!template.equals(spec.template())) {
+                actions.add(new ReleaseAction.Conceal(
+                        release,
+                        new ReleaseSpec(
+                                spec.application(),
+                                spec.number(),
+                                spec.generation(),
+                                Revision.of(template),
+                                spec.changedBy(),
+                                template)));
+            }
+            if (served(release)) {
+                later.add(template);
+            }
+        }
+        return actions;
     }
 
     /** Returns the releases to delete. */

@@ -134,9 +134,7 @@ record ReleasePlan(
         private ReleasePlan rollBack(
                 List<ReleaseAction> actions, ReleaseStatus next, ReleaseFailure failure, Release to) {
             actions.add(new ReleaseAction.Report(
-                    release,
-                    new ReleaseStatus(
-                            ReleaseState.ROLLED_BACK, next.readyReplicas(), next.progressedAt(), null, failure)));
+                    release, next.withState(ReleaseState.ROLLED_BACK).withFailure(failure)));
             actions.add(new ReleaseAction.RollBack(release, to, failure));
             return new ReleasePlan(
                     List.copyOf(actions), new CurrentRelease(number(release), null, failure), true, null);
@@ -155,6 +153,10 @@ record ReleasePlan(
                     .filter(other -> isOpen(ReleaseHistory.status(other).state()))
                     .forEach(other -> actions.add(new ReleaseAction.Report(
                             other, ReleaseHistory.status(other).withState(ReleaseState.SUPERSEDED))));
+            // Until then, an earlier release may have to start replicas as they are.
+            if (next.servedAt() != null || (wanted == 0 && !command.holds())) {
+                actions.addAll(history.concealments(release));
+            }
             history.surplus(release).forEach(old -> actions.add(new ReleaseAction.Forget(old)));
             Optional<Release> newer = history.newest().filter(newest -> number(newest) > number(release));
             ReleaseFailure failure = newer.isPresent()
@@ -187,7 +189,12 @@ record ReleasePlan(
                     progress ? (Integer) ready : before.readyReplicas(),
                     progress || isPromoted ? now : progressedAt(),
                     servedAt,
-                    servedAt == null ? failure() : null);
+                    servedAt == null ? failure() : null,
+                    new ReplicaImages(
+                                    seen,
+                                    seen.application().getSpec(),
+                                    release.getSpec().revision())
+                            .pins());
         }
 
         /** The progress deadline starts when the release command succeeds. */

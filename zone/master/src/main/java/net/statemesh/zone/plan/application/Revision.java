@@ -45,6 +45,7 @@ public final class Revision {
         }
         // Resizing a volume or changing a live file does not replace the replica.
         spec.volumes().forEach(volume -> relevant.add(List.of(volume.claim(""), volume.path())));
+        spec.volumes().stream().filter(Mounts.Volume::readOnly).forEach(volume -> relevant.add(volume.path()));
         spec.files()
                 .forEach(file ->
                         relevant.add(file.live() ? new Mounts.File(file.path(), null, null, file.mode(), true) : file));

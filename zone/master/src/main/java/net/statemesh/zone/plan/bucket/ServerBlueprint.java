@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.bucket;
 
-import net.statemesh.api.price.ServiceSizes;
-import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +11,6 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.application.ApplicationSpec;
-import net.statemesh.api.application.ComputeResources;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.EnvVariable;
@@ -22,6 +19,7 @@ import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.application.ProbeSpec;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.ObjectServerNames;
+import net.statemesh.api.price.ServiceSizes;
 import net.statemesh.api.route.RouteRules;
 
 /** Builds the Application of a project's object server, and interprets its status. */
@@ -103,7 +101,7 @@ public final class ServerBlueprint {
                         .map(name -> new Entrypoint(name, "/", Entrypoint.PathType.PREFIX, ObjectServerNames.PORT)
                                 .withRules(RULES))
                         .toList())
-                .volumes(List.of(new Mounts.Volume(ObjectServerNames.NAME, DATA, null, null)))
+                .volumes(List.of(new Mounts.Volume(ObjectServerNames.NAME, DATA, null, null, false)))
                 .secrets(List.of(
                         new Mounts.Secret(
                                 TOKEN_FILE, new EnvVariable.SecretKey(ObjectServerNames.NAME, TOKEN_KEY), "0444"),

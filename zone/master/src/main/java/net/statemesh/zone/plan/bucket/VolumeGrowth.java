@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.bucket;
 
-import net.statemesh.api.price.ServiceSizes;
 import java.util.List;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.bucket.BucketSpec;
+import net.statemesh.api.price.ServiceSizes;
 import net.statemesh.api.volume.VolumeNames;
 
 /** Decides the size of an object server's volume. It grows before it is full, because a resize takes time. */

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.plan.files;
 
-import net.statemesh.api.price.ServiceSizes;
-import io.fabric8.kubernetes.api.model.Quantity;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationSpecBuilder;
-import net.statemesh.api.application.ComputeResources;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.application.Mounts;
@@ -19,6 +16,7 @@ import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.files.ServicePod;
+import net.statemesh.api.price.ServiceSizes;
 
 /**
  * Builds the Application of a file system. For existing objects, its only task is to check the bucket from inside the
@@ -47,7 +45,7 @@ final class ServiceBlueprint {
                 .automaticRollback(false);
         if (!spec.showsExistingObjects()) {
             application.volumes(List.of(new Mounts.Volume(
-                    FileSystemNames.METADATA_VOLUME, ServicePod.VOLUME, spec.metadataSizeOrDefault(), null)));
+                    FileSystemNames.METADATA_VOLUME, ServicePod.VOLUME, spec.metadataSizeOrDefault(), null, false)));
         }
         return application.build();
     }

@@ -21,6 +21,7 @@ import net.statemesh.api.application.ApplicationStatus;
 import net.statemesh.api.application.ContainerOverrides;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
+import net.statemesh.api.application.ImagePins;
 import net.statemesh.api.application.Release;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.run.RunSpec;
@@ -75,6 +76,7 @@ public sealed interface RunPod {
                 .filter(release -> release.getSpec().number().equals(number))
                 .findFirst()
                 .map(release -> release.getSpec().template())
+                .map(template -> ImagePins.applied(template, ImagePins.of(template, releases)))
                 .map(template -> startsSecondServer(spec, template, application)
                         ? new Impossible("it has no command, so it would start a second copy of '" + spec.application()
                                 + "' on the volume that its replica uses; give it a command")

@@ -105,7 +105,8 @@ record VmBlueprint(VirtualMachine machine, String runnerImage, boolean kvm, bool
                 disk.claim(name).substring(name.length() + 1),
                 RunnerPod.DISKS + "/" + disk.name(),
                 Quantities.ofBytes(disk.volumeBytes()),
-                disk.storageClass());
+                disk.storageClass(),
+                false);
     }
 
     private List<Mounts.File> files() {

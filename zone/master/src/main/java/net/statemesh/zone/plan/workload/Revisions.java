@@ -70,11 +70,13 @@ public final class Revisions {
                 .findFirst();
     }
 
-    /** Deletes the oldest unused revisions beyond the limit. */
-    public void prune(@Nullable Integer limit, Predicate<ControllerRevision> inUse) {
+    /** Deletes the oldest unused revisions beyond the limit, and those with a value that has become a secret. */
+    public void prune(@Nullable Integer limit, PodTemplateSpec current, Predicate<ControllerRevision> inUse) {
         List<ControllerRevision> unused = all.stream().filter(inUse.negate()).toList();
+        List<ControllerRevision> surplus = unused.subList(
+                0, Math.max(0, unused.size() - Math.max(0, Objects.requireNonNullElse(limit, DEFAULT_LIMIT))));
         unused.stream()
-                .limit(Math.max(0, unused.size() - Math.max(0, Objects.requireNonNullElse(limit, DEFAULT_LIMIT))))
+                .filter(revision -> surplus.contains(revision) || Templates.exposesSecret(template(revision), current))
                 .filter(revision -> !Metadata.isDeleting(revision))
                 .forEach(revision -> plan.add(new Write.Delete(revision, Write.Manner.GRACEFULLY)));
     }

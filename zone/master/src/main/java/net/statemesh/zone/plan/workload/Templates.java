@@ -2,12 +2,16 @@
 package net.statemesh.zone.plan.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.machine.Json;
 import net.statemesh.zone.plan.application.Revision;
@@ -24,6 +28,25 @@ public final class Templates {
     private static final Set<String> SAME_WHEN_EMPTY = Set.of("metadata", "resources", "securityContext");
 
     private Templates() {}
+
+    /** Whether the earlier template has the value of a variable that the current one takes from a Secret. */
+    public static boolean exposesSecret(PodTemplateSpec earlier, PodTemplateSpec current) {
+        Set<List<String>> secret = variables(
+                        current,
+                        each -> each.getValueFrom() != null
+                                && each.getValueFrom().getSecretKeyRef() != null)
+                .collect(Collectors.toSet());
+        return variables(earlier, each -> each.getValue() != null).anyMatch(secret::contains);
+    }
+
+    /** Names each matching variable by its container and its own name. */
+    private static Stream<List<String>> variables(PodTemplateSpec template, Predicate<EnvVar> matches) {
+        return Stream.ofNullable(template.getSpec())
+                .flatMap(pod -> Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()))
+                .flatMap(container -> container.getEnv().stream()
+                        .filter(matches)
+                        .map(variable -> List.of(container.getName(), variable.getName())));
+    }
 
     /** Returns a hash that is independent of the client that wrote the template. */
     public static String hash(PodTemplateSpec template) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Application;
@@ -20,6 +21,7 @@ import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.application.PortSpec;
 import net.statemesh.api.application.Release;
+import net.statemesh.api.application.ReleaseSpec;
 import net.statemesh.api.application.ReleaseStatus;
 import net.statemesh.api.node.NodeLife;
 import net.statemesh.api.run.Run;
@@ -42,6 +44,7 @@ final class Fixture {
     List<Violation> violations = List.of();
     Allowance allowance = Allowance.UNLIMITED;
     Function<String, NodeLife> nodes = node -> NodeLife.READY;
+    Predicate<String> isVouched = node -> true;
     String refusal = "";
     Instant now = T0;
     private long generation;
@@ -75,6 +78,7 @@ final class Fixture {
                 allowance,
                 nodes,
                 drainedBy,
+                isVouched,
                 refusal,
                 "master",
                 watchingSince,
@@ -123,6 +127,7 @@ final class Fixture {
             }
             case ReleaseAction.Report(Release release, ReleaseStatus status) -> release.setStatus(status);
             case ReleaseAction.RollBack rollback -> spec(rollback.template().operatedAs(application.getSpec()));
+            case ReleaseAction.Conceal(Release release, ReleaseSpec spec) -> release.setSpec(spec);
             case ReleaseAction.Forget(Release release) -> releases.remove(release);
         }
     }

@@ -24,7 +24,8 @@ class LiveMigrationTest {
     LiveMigrationTest() {
         zone.application.getMetadata().getLabels().put(VirtualMachine.LABEL, "shop");
         zone.spec(zone.application.getSpec().toBuilder()
-                .volumes(List.of(new Mounts.Volume("root", RunnerPod.DISKS + "/root", new Quantity("1Gi"), null)))
+                .volumes(
+                        List.of(new Mounts.Volume("root", RunnerPod.DISKS + "/root", new Quantity("1Gi"), null, false)))
                 .build());
         zone.step();
         zone.allReady();

@@ -24,7 +24,7 @@ class MountedReplicasTest {
 
     private void mount(String size, String fixed, String live) {
         zone.spec(zone.application.getSpec().toBuilder()
-                .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity(size), null)))
+                .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity(size), null, false)))
                 .files(List.of(
                         new Mounts.File("/etc/a", fixed, null, null, false),
                         new Mounts.File("/live/b", live, null, null, true)))

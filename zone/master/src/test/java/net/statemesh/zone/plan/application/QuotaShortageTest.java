@@ -60,7 +60,7 @@ class QuotaShortageTest {
     @Test
     void replicaWithAVolumeOnALostNodeIsReplacedWithoutAForcedDeletion() {
         zone.spec(zone.application.getSpec().toBuilder()
-                .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity("1Gi"), null)))
+                .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity("1Gi"), null, false)))
                 .build());
         serve(1);
         zone.pods.getFirst().getMetadata().setDeletionTimestamp(zone.now.toString());

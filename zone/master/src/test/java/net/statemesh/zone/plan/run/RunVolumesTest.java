@@ -34,7 +34,7 @@ class RunVolumesTest {
     private static RunPod runPod(int replicas, String... command) {
         ApplicationSpec spec = ApplicationSpec.of(
                         ContainerSpec.of("notes", "notes:1").withProcess(null, "notes"))
-                .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity("1Gi"), null)))
+                .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity("1Gi"), null, false)))
                 .replicas(replicas)
                 .build();
         Application application = new Application();

@@ -3,6 +3,8 @@ package net.statemesh.zone.plan.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -66,6 +68,30 @@ class DeploymentPlannerTest {
                                 .getFirst()
                                 .getImage(),
                         set -> Metadata.annotations(set).get("deployment.kubernetes.io/revision")));
+    }
+
+    @Test
+    void replicaSetWithAValueThatBecameASecretIsDeleted() {
+        deploy(rolling(1, 1, 0, "one"));
+        for (EnvVar variable : List.of(
+                new EnvVar("LICENCE", "visible", null),
+                new EnvVarBuilder()
+                        .withName("LICENCE")
+                        .withNewValueFrom()
+                        .withNewSecretKeyRef("key", "licence", false)
+                        .endValueFrom()
+                        .build())) {
+            change(
+                    world,
+                    spec -> spec.getTemplate()
+                            .getSpec()
+                            .getContainers()
+                            .getFirst()
+                            .setEnv(List.of(variable)));
+            world.settle();
+        }
+
+        assertThat(world.all(ReplicaSet.class)).hasSize(2).asString().doesNotContain("visible");
     }
 
     @Test

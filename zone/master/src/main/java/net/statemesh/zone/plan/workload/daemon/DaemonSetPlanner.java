@@ -92,6 +92,7 @@ public final class DaemonSetPlanner {
             Set<String> inUse = own.stream().map(Revisions::hash).collect(Collectors.toSet());
             revisions.prune(
                     set.getSpec().getRevisionHistoryLimit(),
+                    set.getSpec().getTemplate(),
                     revision -> revision.equals(newest) || inUse.contains(Revisions.hash(revision)));
         });
         return plan;

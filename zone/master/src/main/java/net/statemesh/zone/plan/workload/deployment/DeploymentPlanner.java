@@ -196,8 +196,12 @@ public final class DeploymentPlanner {
                 .filter(set -> !set.equals(newest) && !Metadata.isDeleting(set))
                 .toList();
         int limit = Objects.requireNonNullElse(deployment.getSpec().getRevisionHistoryLimit(), Integer.MAX_VALUE);
+        List<ReplicaSet> surplus = old.subList(0, Math.clamp((long) old.size() - limit, 0, old.size()));
         old.stream()
-                .limit(Math.max(0, old.size() - limit))
+                .filter(set -> surplus.contains(set)
+                        || Templates.exposesSecret(
+                                set.getSpec().getTemplate(),
+                                deployment.getSpec().getTemplate()))
                 .filter(set -> Sizes.wanted(set) == 0
                         && Sizes.isObserved(set)
                         && Sizes.counted(set, ReplicaSetStatus::getReplicas) == 0)

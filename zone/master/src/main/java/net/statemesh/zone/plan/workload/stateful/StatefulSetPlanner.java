@@ -101,6 +101,7 @@ public final class StatefulSetPlanner {
             new StatefulSetPlanner(set, own, current, update, scene, plan).decide();
             revisions.prune(
                     set.getSpec().getRevisionHistoryLimit(),
+                    set.getSpec().getTemplate(),
                     revision -> revision.equals(current)
                             || revision.equals(update)
                             || own.stream().anyMatch(pod -> Revisions.hash(pod).equals(Metadata.name(revision))));
