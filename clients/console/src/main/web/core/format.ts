@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+import { Problem } from "./problem";
+
 const SECONDS = [
   ["d", 86_400],
   ["h", 3600],
@@ -54,7 +56,7 @@ export const words = (name: string) =>
 /** Only web addresses become links. */
 export const isWebUrl = (url: string) => /^https?:\/\/[^\s/]/.test(url);
 
-/** The name as DNS has it, from what people copy out of a browser. What cannot be parsed is left for the zone to refuse. */
+/** The name as DNS has it, from what people copy out of a browser. What cannot be parsed is returned as it is. */
 export function domainName(typed: string): string {
   const bare = typed
     .trim()
@@ -65,4 +67,13 @@ export function domainName(typed: string): string {
   } catch {
     return bare;
   }
+}
+
+/** Like `domainName`, but refuses what cannot be a domain. */
+export function requireDomain(typed: string): string {
+  const name = domainName(typed);
+  if (name.length <= 253 && name.split(".").every((label) => /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(label))) return name;
+  throw new Problem(`'${typed.trim()}' is not a domain name.`, {
+    next: ["enter a name such as shop.example.com, with only letters, digits, hyphens and dots, and without a path or a port"],
+  });
 }

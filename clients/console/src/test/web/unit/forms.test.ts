@@ -53,6 +53,10 @@ test("only OpenSSH public keys leave the browser", () => {
   throws(() => parseSshKeys("\nhunter2"), /line 2, is not an OpenSSH public key/);
 });
 
+test("a volume size without a path is refused", () => {
+  throws(() => deployRequest("image", { image: "shop:2", volumeSize: "5Gi" }), /has a size, but no path/);
+});
+
 test("only the form's own failed attempt may be replaced", () => {
   const onlyNew = (attempted?: string) => deployRequest("image", { image: "shop:2" }, undefined, attempted)?.onlyNew;
   deepEqual([undefined, "blog", "shop"].map(onlyNew), [true, true, false]);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { deepEqual, equal } from "node:assert/strict";
+import { deepEqual, equal, throws } from "node:assert/strict";
 import { test } from "node:test";
-import { bytes, domainName, isWebUrl, quantity, relativeTime, short, shortDigests, shortImage, words } from "../../../main/web/core/format";
+import { bytes, domainName, isWebUrl, quantity, relativeTime, requireDomain, short, shortDigests, shortImage, words } from "../../../main/web/core/format";
 import { asProblem, problemFrom } from "../../../main/web/core/problem";
 import { link, parseRoute, pathOf } from "../../../main/web/core/route";
 
@@ -49,6 +49,11 @@ test("a domain is taken as registrars spell it, and never cut out of a longer UR
     "user@shop.example",
     "shop.example/a",
   ]);
+});
+
+test("what is not a domain is refused in plain words", () => {
+  equal(requireDomain("HTTPS://Shop.Example/"), "shop.example");
+  for (const typed of ["shop.example/a", "a_b.example", "a b", "-a.example"]) throws(() => requireDomain(typed), /is not a domain name/);
 });
 
 test("a name cannot change the path that it is part of", () => {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { change, create, kubePath, remove } from "../../api/kube";
 import type { Application, Domain } from "../../api/resources";
-import { domainName } from "../../core/format";
+import { requireDomain } from "../../core/format";
 import type { Scope } from "../../shell/scope";
 import { ActionButton, DeleteButton, FormButton } from "../../ui/actions";
 import { Empty, Loaded } from "../../ui/feedback";
@@ -53,7 +53,7 @@ export function Domains({ scope }: { scope: Scope }) {
       title="Add a domain"
       tone="primary"
       submit="Add"
-      work={({ domain = "", application }) => create(scope.name, "CustomDomain", domainName(domain), { application })}
+      work={({ domain = "", application }) => create(scope.name, "CustomDomain", requireDomain(domain), { application })}
     >
       <Field label="Domain" name="domain" required placeholder="shop.example.com" hint="The next step shows the DNS records to set." />
       <ApplicationField project={scope.name} />

@@ -15,6 +15,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import net.statemesh.api.error.StateMeshException;
 
 /**
@@ -32,13 +33,9 @@ record ImagePull(RegistryHttp http, RegistryExchange exchange, ImageReference re
             "application/vnd.docker.distribution.manifest.list.v2+json");
 
     LayeredImage pull(String version, Path folder) throws IOException {
-        JsonNode manifest = document("manifests/", version);
-        if (manifest.has("manifests")) {
-            manifest = document("manifests/", forThisMachine(manifest).value());
-        }
+        JsonNode manifest = manifest(document("manifests/", version));
         JsonNode layers = manifest.path("layers");
-        JsonNode config =
-                document("blobs/", new Digest(manifest.at("/config/digest").asText()).value());
+        JsonNode config = config(manifest);
         JsonNode diffIds = config.at("/rootfs/diff_ids");
         if (!config.isObject() || layers.size() != diffIds.size() || layers.size() > MAX_LAYERS) {
             throw unusable("is not a container image with at most " + MAX_LAYERS + " layers");
@@ -48,6 +45,24 @@ record ImagePull(RegistryHttp http, RegistryExchange exchange, ImageReference re
             files.add(layer(layers.get(i), new Digest(diffIds.get(i).asText()), folder));
         }
         return new LayeredImage((ObjectNode) config, files);
+    }
+
+    ImageSummary summary(String version) {
+        byte[] named = content("manifests/", version);
+        JsonNode volumes = config(manifest(RegistryExchange.json(named))).at("/config/Volumes");
+        return new ImageSummary(
+                Digest.of(named),
+                volumes.propertyStream().map(Map.Entry::getKey).toList());
+    }
+
+    private JsonNode manifest(JsonNode manifestOrIndex) {
+        return manifestOrIndex.has("manifests")
+                ? document("manifests/", forThisMachine(manifestOrIndex).value())
+                : manifestOrIndex;
+    }
+
+    private JsonNode config(JsonNode manifest) {
+        return document("blobs/", new Digest(manifest.at("/config/digest").asText()).value());
     }
 
     private Digest forThisMachine(JsonNode index) {
@@ -61,12 +76,16 @@ record ImagePull(RegistryHttp http, RegistryExchange exchange, ImageReference re
     }
 
     private JsonNode document(String kind, String version) {
+        return RegistryExchange.json(content(kind, version));
+    }
+
+    private byte[] content(String kind, String version) {
         HttpResponse<byte[]> response = exchange.send(repository, () -> request(kind + version));
         exchange.expect(repository, response, 200);
         if (version.contains(":")) {
             verify(new Digest(version), Digest.of(response.body()));
         }
-        return RegistryExchange.json(response.body());
+        return response.body();
     }
 
     private LayeredImage.LayerFile layer(JsonNode descriptor, Digest diffId, Path folder) throws IOException {

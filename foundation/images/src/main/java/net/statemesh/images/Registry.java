@@ -118,6 +118,13 @@ public final class Registry implements AutoCloseable {
         return new ImagePull(http, exchange, new ImageReference(repository, "latest")).pull(version, folder);
     }
 
+    /** Describes the image that a tag or a digest names. */
+    public ImageSummary summary(String repository, String version) {
+        ImageReference target = new ImageReference(repository, version.contains(":") ? "latest" : version);
+        return new ImagePull(http, exchange, target)
+                .summary(version.contains(":") ? new Digest(version).value() : version);
+    }
+
     /** Uploads the layers that are missing, then points the tag at the image. */
     public Digest push(LayeredImage image, String reference) {
         ImageReference target = ImageReference.parse(reference);

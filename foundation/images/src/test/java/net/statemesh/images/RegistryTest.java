@@ -15,8 +15,11 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -65,6 +68,34 @@ class RegistryTest {
         push();
         assertThat(server.count("POST")).isZero();
         assertThat(storage.count("HEAD")).isEqualTo(2);
+    }
+
+    @Test
+    void summaryHasTheDigestOfTheIndexAndTheVolumesOfThisMachinesVariant() {
+        Map<String, byte[]> stored = new HashMap<>();
+        Function<String, Digest> store = json -> {
+            Digest digest = Digest.of(json.getBytes(UTF_8));
+            stored.put(digest.value(), json.getBytes(UTF_8));
+            return digest;
+        };
+        Digest config = store.apply("{\"config\": {\"Volumes\": {\"/rows\": {}}}}");
+        Digest manifest = store.apply("{\"config\": {\"digest\": \"" + config + "\"}}");
+        Digest index = store.apply("""
+                {"manifests": [{"digest": "%s", "platform": {"os": "linux", "architecture": "%s"}}]}
+                """.formatted(manifest, LayeredImage.ARCHITECTURE));
+        server.first = request -> {
+            String name = request.getRequestURI().getPath().replaceFirst(".*/", "");
+            byte[] body = stored.get(name.equals("1") ? index.value() : name);
+            request.sendResponseHeaders(200, body.length);
+            request.getResponseBody().write(body);
+            return true;
+        };
+
+        try (Registry registry = Registry.plain(server.hostAndPort())) {
+            assertThat(registry.summary("shop/db", "1"))
+                    .isEqualTo(registry.summary("shop/db", index.value()))
+                    .isEqualTo(new ImageSummary(index, List.of("/rows")));
+        }
     }
 
     @Test

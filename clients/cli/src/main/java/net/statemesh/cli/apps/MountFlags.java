@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
+import net.statemesh.api.application.ImageVolumes;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
@@ -37,9 +39,9 @@ import picocli.CommandLine.Option;
 final class MountFlags {
     @Option(
             names = "--volume",
-            paramLabel = "NAME:PATH[:SIZE[:CLASS]]",
+            paramLabel = "NAME:PATH[:SIZE[:CLASS]][:ro]",
             description =
-                    "Persistent volume, such as data:/var/lib/postgresql:10Gi. Without a size, mounts an existing volume. Repeatable.")
+                    "Persistent volume, such as data:/var/lib/postgresql:10Gi. Without a size, mounts an existing volume. With ro, it is read-only. Repeatable.")
     List<String> volumes = new ArrayList<>();
 
     /** Set by {@code deploy}, whose {@code --file} option takes both mounts and manifests. */
@@ -59,6 +61,13 @@ final class MountFlags {
     List<String> scratch = new ArrayList<>();
 
     @Option(
+            names = "--disposable",
+            paramLabel = "PATH",
+            description =
+                    "Give no volume to this VOLUME of the image. It shows the image's files, and changes are lost with the replica. Repeatable.")
+    List<String> disposable = new ArrayList<>();
+
+    @Option(
             names = "--unmount",
             paramLabel = "PATH",
             description = "Remove the mount at this path. A volume keeps its data. Repeatable.")
@@ -74,7 +83,8 @@ final class MountFlags {
     private final Map<String, byte[]> read = new HashMap<>();
 
     boolean isEmpty() {
-        return Stream.of(volumes, files, secrets, scratch, shared, unmounted).allMatch(List::isEmpty);
+        return Stream.of(volumes, files, secrets, scratch, shared, disposable, unmounted)
+                .allMatch(List::isEmpty);
     }
 
     /**
@@ -105,6 +115,7 @@ final class MountFlags {
                 spec.toBuilder()
                         .shared(all(byPath, Mounts.Shared.class))
                         .containers(containers)
+                        .annotations(annotations(spec))
                         .volumes(all(byPath, Mounts.Volume.class))
                         .files(all(byPath, Mounts.File.class))
                         .secrets(all(byPath, Mounts.Secret.class))
@@ -112,17 +123,34 @@ final class MountFlags {
                         .build());
     }
 
+    private Map<String, String> annotations(ApplicationSpec spec) {
+        List<String> removed =
+                unmounted.stream().map(path -> path.replaceFirst("/$", "")).toList();
+        String paths = Stream.concat(
+                        ImageVolumes.disposable(spec).stream().filter(path -> !removed.contains(path)),
+                        disposable.stream()
+                                .map(text -> parts(
+                                                "--disposable", text, "(/[^,]+?)/?", "an absolute path, as in /var/www")
+                                        .group(1)))
+                .distinct()
+                .collect(Collectors.joining(","));
+        Map<String, String> annotations = new LinkedHashMap<>(spec.annotations());
+        annotations.compute(ImageVolumes.DISPOSABLE, (_, _) -> paths.isEmpty() ? null : paths);
+        return annotations;
+    }
+
     private static Mounts.Volume volume(String text) {
         Matcher parts = parts(
                 "--volume",
                 text,
-                "([a-z0-9-]+):(/[^:]*?)/?(?::([^:]+)(?::([^:]+))?)?",
+                "([a-z0-9-]+):(/[^:]*?)/?(?::([^:]+)(?::([^:]+))??)??(:ro)?",
                 "NAME:PATH:SIZE with a name of a-z, 0-9 and -, as in data:/var/lib/postgresql:10Gi; for local files, use --file");
         return new Mounts.Volume(
                 parts.group(1),
                 parts.group(2),
                 parts.group(3) == null ? null : TypedSize.of("The size in --volume", parts.group(3)),
-                parts.group(4));
+                parts.group(4),
+                parts.group(5) != null);
     }
 
     private Mounts.File file(String text) {

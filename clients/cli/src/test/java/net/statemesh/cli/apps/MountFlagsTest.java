@@ -15,7 +15,9 @@ import java.util.List;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ContainerSpec;
 import net.statemesh.api.application.EnvVariable;
+import net.statemesh.api.application.ImageVolumes;
 import net.statemesh.api.application.Mounts;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,16 +42,27 @@ class MountFlagsTest {
     void sizesAreTakenAsPeopleWriteThem(String typed, String meant) {
         flags.volumes.add("data:/data/:" + typed + ":fast");
 
-        assertThat(spec().volumes()).containsExactly(new Mounts.Volume("data", "/data", new Quantity(meant), "fast"));
+        assertThat(spec().volumes())
+                .containsExactly(new Mounts.Volume("data", "/data", new Quantity(meant), "fast", false));
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "data:/data:10, with its unit",
-        "data:/data:ro, with its unit",
-        "./data:/data, --file",
-        "data, NAME:PATH:SIZE"
-    })
+    @CsvSource({"data:/data:ro,,", "data:/data:1Gi:ro,1Gi,", "data:/data:1Gi:fast:ro,1Gi,fast"})
+    void volumeCanBeReadOnly(String typed, Quantity size, String storageClass) {
+        flags.volumes.add(typed);
+
+        assertThat(spec().volumes()).containsExactly(new Mounts.Volume("data", "/data", size, storageClass, true));
+    }
+
+    @Test
+    void disposablePathNeedsNoVolume() {
+        flags.disposable.add("/var/www/");
+
+        assertThat(ImageVolumes.covered(spec())).containsExactly("/var/www");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data:/data:10, with its unit", "./data:/data, --file", "data, NAME:PATH:SIZE"})
     void otherFormsOfAVolumeAreExplained(String typed, String words) {
         flags.volumes.add(typed);
 

@@ -18,10 +18,12 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import net.statemesh.api.application.ImageVolumes;
 import net.statemesh.zone.install.ZoneManifests;
 
 /**
@@ -121,7 +123,9 @@ final class PlayedNodes implements AutoCloseable {
 
     private void report(Pod pod) {
         String image = pod.getSpec().getContainers().getFirst().getImage();
-        boolean ready = !image.matches("(crash|gone|deaf):.*");
+        Optional<String> refusal = ImageVolumes.refusal(
+                pod.getMetadata().getAnnotations(), () -> image.startsWith("rows:") ? List.of("/rows") : List.of());
+        boolean ready = refusal.isEmpty() && !image.matches("(crash|gone|deaf):.*");
         Pod reported = new PodBuilder(pod)
                 .editOrNewStatus()
                 .withPhase(image.startsWith("gone") ? "Pending" : "Running")
@@ -134,19 +138,28 @@ final class PlayedNodes implements AutoCloseable {
                 .withLastTransitionTime(Instant.now().toString())
                 .endCondition()
                 .withContainerStatuses(
-                        status(pod.getSpec().getContainers().getFirst().getName(), image, ready))
+                        status(pod.getSpec().getContainers().getFirst().getName(), image, ready, refusal))
                 .endStatus()
                 .build();
         client.resource(reported).updateStatus();
     }
 
-    private static ContainerStatus status(String name, String image, boolean ready) {
+    private static ContainerStatus status(String name, String image, boolean ready, Optional<String> refusal) {
         ContainerStatusBuilder status = new ContainerStatusBuilder()
                 .withName(name)
                 .withImage(image)
-                .withImageID(image)
+                .withImageID(
+                        image.endsWith("/moving:1")
+                                ? image.replaceFirst(":1$", "@sha256:%064x".formatted(System.nanoTime()))
+                                : image)
                 .withReady(ready)
                 .withRestartCount(0);
+        if (refusal.isPresent()) {
+            return status.withNewState()
+                    .withNewWaiting(refusal.get(), "CreateContainerConfigError")
+                    .endState()
+                    .build();
+        }
         if (image.startsWith("gone")) {
             return status.withNewState()
                     .withNewWaiting("manifest unknown: no tag '1'", "ErrImagePull")

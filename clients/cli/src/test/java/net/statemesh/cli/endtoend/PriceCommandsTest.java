@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.util.Map;
+import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.price.PriceList;
 import net.statemesh.api.price.Prices;
+import net.statemesh.api.price.Reservation;
+import net.statemesh.cli.billing.StorePart;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.nodes.ZoneNodes;
@@ -17,7 +21,7 @@ class PriceCommandsTest extends EndToEndFixture {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
-    void pricesAreSetUnderTheCapAndADeployShowsItsCost() {
+    void pricesAreSetUnderTheCapAndADeployShowsItsCost() throws IOException {
         assertThat(run("prices", "list").err()).contains("SM-PRICE-003");
         String node = enableBilling();
 
@@ -54,6 +58,15 @@ class PriceCommandsTest extends EndToEndFixture {
                 "json");
         assertThat(plan.err()).contains("at most $0.00105 per hour");
         assertThat(plan.out()).containsPattern("\"maxHourlyMicros\" ?: 1050");
+
+        var sharing = run("deploy", "web", "--image", "web:1", "--shared", "media:/media", "--dry-run", "-o", "json");
+        assertThat(sharing.err()).contains("Cost of the file system media: $", "Cost of the object server");
+        long stores = StorePart.ofFileSystem("media", FileSystemSpec.DEFAULT).stream()
+                .map(StorePart::spec)
+                .mapToLong(spec -> Prices.parse("cap", "cpu=0.004").hourlyMicros(Reservation.perReplica(spec)))
+                .sum();
+        assertThat(JSON.readTree(sharing.out()).path("maxHourlyMicros").asLong())
+                .isGreaterThan(1080 + stores);
 
         assertThat(run("prices", "set", "--tier", "gold", "cpu=0.002").err()).contains("'gold' is not a trust tier");
         assertThat(run("prices", "set", "--tier", "measured", "cpu=1").err()).contains("above the zone's cap");

@@ -115,7 +115,8 @@ record ApplicationOrder(
                 Plan.between(before, spec(view.object())),
                 planned.manifest(),
                 Builds.plan(finished).orElse(null),
-                planned.maxHourlyMicros())));
+                planned.maxHourlyMicros(),
+                planned.stores())));
     }
 
     private GivenSecrets secrets(ApiClient api, String project) {

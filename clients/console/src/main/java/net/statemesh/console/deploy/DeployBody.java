@@ -197,7 +197,8 @@ final class DeployBody {
                 fields.required("name"),
                 fields.required("path"),
                 size(fields.text("size"), prefix + "size"),
-                fields.text("storageClass"));
+                fields.text("storageClass"),
+                false);
     }
 
     private static @Nullable Quantity size(@Nullable String text, String field) {

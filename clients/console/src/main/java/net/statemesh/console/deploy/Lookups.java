@@ -31,7 +31,7 @@ final class Lookups {
         RequestFields fields = new RequestFields(body, "", List.of("cpu", "memory", "size"));
         ApplicationSpec server = ApplicationSpec.of(ContainerSpec.of("server", "server")
                         .withResources(ComputeResources.exactly(amount(fields, "cpu"), amount(fields, "memory"))))
-                .volumes(List.of(new Mounts.Volume("data", "/data", amount(fields, "size"), null)))
+                .volumes(List.of(new Mounts.Volume("data", "/data", amount(fields, "size"), null, false)))
                 .build();
         return Json.object().put("maxHourlyMicros", new CostEstimate(api, project).hourlyMicros(server));
     }

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.billing;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationSpecBuilder;
@@ -16,13 +22,7 @@ import net.statemesh.api.price.ServiceSizes;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.machine.Json;
-import java.util.List;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.api.model.Quantity;
 
 /**
  * Something that a project pays for because it has a store. {@link CostEstimate} prices the spec.
@@ -101,6 +101,6 @@ public record StorePart(String name, String description, ApplicationSpec spec) {
 
     private static ApplicationSpecBuilder withVolume(@Nullable ComputeResources resources, Quantity size) {
         return ApplicationSpec.of(ContainerSpec.of("server", "server").withResources(resources))
-                .volumes(List.of(new Mounts.Volume("data", "/data", size, null)));
+                .volumes(List.of(new Mounts.Volume("data", "/data", size, null, false)));
     }
 }

@@ -12,4 +12,9 @@ public interface SourceBuilder {
     BuiltImage preview(BuildRequest request, DeployListener listener);
 
     BuiltImage build(BuildRequest request, DeployListener listener);
+
+    /** A server must not connect to an address that a user chooses, such as the registry in an image's name. */
+    default boolean runsOnUsersMachine() {
+        return false;
+    }
 }

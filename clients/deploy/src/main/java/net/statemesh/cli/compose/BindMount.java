@@ -137,7 +137,7 @@ record BindMount(ProjectFiles project, Value mount) {
                                 : "");
         // The name must not depend on the checkout location or the user's home folder.
         return new Data(
-                ServiceMounts.volumeName(
+                Names.volume(
                         mount.get("source").text().startsWith("/")
                                 ? target()
                                 : mount.get("source").text()),

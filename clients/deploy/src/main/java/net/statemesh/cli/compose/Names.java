@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Mounts;
 
@@ -20,7 +21,7 @@ import net.statemesh.api.application.Mounts;
  * Computes the host names by which services find each other. Docker accepts any name, but a zone needs DNS labels. An
  * instance serves one translation, and remembers which service has claimed each name.
  */
-final class Names {
+public final class Names {
     private static final Pattern RESOLVED = Pattern.compile("(?i)[a-z]([-a-z0-9]{0,61}[a-z0-9])?");
     private static final Pattern HOST_VARIABLE = Pattern.compile("(?i)HOST|SERVER|ADDR|ENDPOINT|URL|URI");
 
@@ -50,6 +51,12 @@ final class Names {
     /** Returns the name that a service or volume has in a zone. */
     static String label(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-").replaceAll("^-+|-+$", "");
+    }
+
+    /** The name of the volume for a path that has no named volume. */
+    public static String volume(String path) {
+        String label = label(path).replaceAll("-+", "-");
+        return label.isEmpty() ? "data" : Hostnames.shortened(label, Hostnames.MAX_LABEL_LENGTH);
     }
 
     /** Returns those of a service's name and aliases that are valid Service names. */

@@ -17,7 +17,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import net.statemesh.api.Hostnames;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpecBuilder;
 import net.statemesh.api.application.EnvVariable;
@@ -78,12 +77,6 @@ final class ServiceMounts {
         return target.startsWith("/") ? target : folder + target;
     }
 
-    /** The name of the volume for a path that has no named volume. */
-    static String volumeName(String path) {
-        String label = Names.label(path).replaceAll("-+", "-");
-        return label.isEmpty() ? "data" : Hostnames.shortened(label, Hostnames.MAX_LABEL_LENGTH);
-    }
-
     /** After {@link #addTo}: the bind mounts that have to be added to the image, by their paths in the container. */
     Map<String, Path> layer() {
         return layer;
@@ -140,11 +133,9 @@ final class ServiceMounts {
                 fileSystem(mount, volume, target);
                 return;
             }
-            if (mount.get("read_only").isTrue()) {
-                findings.note(mount, "read-only is ignored: the volume is writable", "");
-            }
+            boolean readOnly = mount.get("read_only").isTrue();
             if (isExternal(volume)) {
-                volumes.add(new Mounts.Volume(Names.label(outerName(volume, name)), target, null, null));
+                volumes.add(new Mounts.Volume(Names.label(outerName(volume, name)), target, null, null, readOnly));
                 return;
             }
             Value own = volume.get("x-statemesh");
@@ -159,7 +150,8 @@ final class ServiceMounts {
                     Names.label(name),
                     target,
                     size,
-                    own.get("class").isGiven() ? own.get("class").text() : null));
+                    own.get("class").isGiven() ? own.get("class").text() : null,
+                    readOnly));
         });
     }
 
@@ -190,11 +182,16 @@ final class ServiceMounts {
                 mount,
                 "this anonymous volume becomes a persistent volume of 10 GiB, which starts without the image's files",
                 "");
-        addVolume(volumeName(target), target);
+        addVolume(Names.volume(target), mount);
     }
 
-    private void addVolume(String name, String target) {
-        volumes.add(new Mounts.Volume(name, target, Quantities.ofBytes(DEFAULT_VOLUME_BYTES), null));
+    private void addVolume(String name, Value mount) {
+        volumes.add(new Mounts.Volume(
+                name,
+                mount.get("target").text(),
+                Quantities.ofBytes(DEFAULT_VOLUME_BYTES),
+                null,
+                mount.get("read_only").isTrue()));
     }
 
     private void tmpfs(Value written, String target, Value size) {
@@ -209,7 +206,7 @@ final class ServiceMounts {
             case BindMount.Empty _ ->
                 scratch.add(new Mounts.Scratch(target, Quantities.ofBytes(DEFAULT_SCRATCH_BYTES)));
             case BindMount.Data(String name, Path source) -> {
-                addVolume(name, target);
+                addVolume(name, bind.mount());
                 dataFolders.put(bind.mount(), source);
             }
             case BindMount.Copies copies -> {

@@ -33,7 +33,7 @@ final class Unsupported {
             services.* | logging | note | ignored: nodes store and rotate container logs | statemesh apps logs
             services.* | labels label_file | note | ignored: nothing in a zone reads container labels |
             services.* | pull_policy=missing,if_not_present,build \
-            | note | ignored: a node pulls missing images, and always pulls 'latest' | name a new tag or digest to update
+            | note | ignored: a deploy follows a tag that has moved, and a restart does not | name a digest to keep the content
             services.* | shm_size | note | ignored: /dev/shm has 64 MiB |
             services.* | domainname mac_address | note | ignored: the zone assigns names and addresses |
             services.* | ulimits pids_limit memswap_limit mem_swappiness oom_kill_disable oom_score_adj blkio_config storage_opt \

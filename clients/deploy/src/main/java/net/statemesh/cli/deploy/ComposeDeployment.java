@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
@@ -40,6 +43,7 @@ final class ComposeDeployment {
     private final Applications applications;
     private final DeployMode mode;
     private final FileSettings settings;
+    private final DeployedImages deployed;
     private final Map<String, GivenSecrets> secrets = new HashMap<>();
     private final Map<Build, BuiltImage> images = new HashMap<>();
 
@@ -49,18 +53,23 @@ final class ComposeDeployment {
         this.listener = context.listener();
         this.mode = mode;
         this.settings = settings;
+        this.deployed = new DeployedImages(context);
     }
 
     DeployResult run(DeployFiles files) {
         Stack planned = translated(files);
-        ObjectDeployment deployment = new ObjectDeployment(context, mode);
+        ObjectDeployment deployment = new ObjectDeployment(context, mode, deployed, true);
         DeployedStack present = new DeployedStack(applications, planned.name());
         refuseOrNote(
                 Stream.concat(planned.findings().stream(), present.obstacles(planned).stream())
                         .toList(),
                 files);
         files.check(planned);
-        Stack stack = planned.built(present::image);
+        Stack stack = planned.built(workload -> {
+            String image = present.image(workload);
+            deployed.know(image, List.of()); // It stands in for an image that is not built yet.
+            return image;
+        });
         Set<String> removed = present.removedApplications(stack, settings.removeOrphans());
         deployment.check(withAttachments(stack), DeployedStack::mustBeRecreated, removed);
         if (mode.dryRun()) {
@@ -72,7 +81,7 @@ final class ComposeDeployment {
             if (planned.workloads().stream().anyMatch(workload -> workload.build() != null)) {
                 stack = planned.built(workload -> {
                     BuiltImage built = build(workload, files);
-                    deployment.imageVolumes().ofBuild(workload.name(), built.volumes(), workload.spec());
+                    deployed.know(built.image(), built.volumes());
                     return built.image();
                 });
                 deployment.check(withAttachments(stack), DeployedStack::mustBeRecreated, removed);
@@ -163,12 +172,15 @@ final class ComposeDeployment {
 
     /** Reads the application again, because a build or an earlier service can have taken minutes. */
     private Manifest withAttachments(Manifest service, DeployListener told) {
-        Attachments attachments = Attachments.of(service.object(), applications.byName(service.name()));
+        Optional<JsonNode> before = applications.byName(service.name());
+        Attachments attachments = Attachments.of(service.object(), before);
         if (!attachments.kept().isEmpty()) {
             told.progress(
                     service.name() + "  keeps what other commands have set: " + String.join(", ", attachments.kept()));
         }
-        return new Manifest(attachments.application(), service.origin());
+        ApplicationSpec spec = deployed.withVolumes(
+                service.name(), before, deployed.withMovedTags(before, Statuses.spec(attachments.application())));
+        return new Manifest(attachments.application().set("spec", Statuses.tree(spec)), service.origin());
     }
 
     private static List<Manifest> manifests(Stack stack) {

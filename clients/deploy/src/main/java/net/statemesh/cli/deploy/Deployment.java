@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import net.statemesh.api.application.Phase;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
@@ -10,12 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.ApplicationSpec;
-import net.statemesh.api.application.Phase;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.validation.HostOwners;
@@ -28,7 +29,6 @@ import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Plan;
 import net.statemesh.cli.application.RequiredSecrets;
-import net.statemesh.cli.application.Rollout;
 import net.statemesh.cli.application.RolloutErrors;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.application.VolumeClaims;
@@ -56,7 +56,7 @@ final class Deployment {
     private final Applications applications;
     private final DeployListener listener;
     private final DeployMode mode;
-    private final ImageVolumeWarnings imageVolumes;
+    private final DeployedImages images;
     private final IdentityHashMap<Ready, JsonNode> dryRuns = new IdentityHashMap<>();
     private @Nullable ZoneSettings zone;
 
@@ -69,15 +69,16 @@ final class Deployment {
     private record Ready(String name, Optional<JsonNode> before, ObjectNode manifest, boolean whole) {}
 
     Deployment(DeployContext context, DeployMode mode) {
+        this(context, mode, new DeployedImages(context));
+    }
+
+    /** @param images shared by the parts of a larger deploy */
+    Deployment(DeployContext context, DeployMode mode, DeployedImages images) {
         this.context = context;
         this.applications = context.applications();
         this.listener = context.listener();
         this.mode = mode;
-        this.imageVolumes = new ImageVolumeWarnings(applications, listener);
-    }
-
-    ImageVolumeWarnings imageVolumes() {
-        return imageVolumes;
+        this.images = images;
     }
 
     /**
@@ -97,28 +98,28 @@ final class Deployment {
                 (key, value) -> manifest.withObject("/metadata/annotations").put(key, value));
         Ready ready = ready(name, before, manifest, true);
         new QuotaCheck(applications, listener).require(Stream.of(manifest));
-        CostEstimate cost = estimate();
-        new SpendCheck(applications, listener).require(cost, Stream.of(manifest));
+        NewStores stores = NewStores.of(applications, estimate(), List.of(manifest));
+        new SpendCheck(applications, listener).require(stores, Stream.of(manifest), Set.of());
         if (!mode.dryRun()) {
             prepare.run();
         }
-        return roll(List.of(ready), cost).getFirst();
+        return roll(List.of(ready), stores).getFirst();
     }
 
     List<ApplicationResult> fromManifests(List<ObjectNode> manifests) {
         List<Ready> ready = validated(manifests);
         new QuotaCheck(applications, listener).require(ready.stream().map(this::dryRun));
-        CostEstimate cost = estimate();
-        new SpendCheck(applications, listener).require(cost, ready.stream().map(this::dryRun));
-        return roll(ready, cost);
+        NewStores stores = NewStores.of(applications, estimate(), manifests);
+        new SpendCheck(applications, listener).require(stores, ready.stream().map(this::dryRun), Set.of());
+        return roll(ready, stores);
     }
 
     /**
-     * Deploys a part of a larger deploy. The caller checks the quota and the spend limit, because only the sum of the
+     * Deploys a part of a larger deploy. The caller checks the quota and the spend limit, and prices the stores, because only the sum of the
      * parts has to fit.
      */
     List<ApplicationResult> fromPart(List<ObjectNode> manifests) {
-        return roll(validated(manifests), estimate());
+        return roll(validated(manifests), new NewStores(estimate(), List.of()));
     }
 
     private List<Ready> validated(List<ObjectNode> manifests) {
@@ -173,6 +174,9 @@ final class Deployment {
                             .toList(),
                     List.of("statemesh apps deploy --help"));
         }
+        if (!whole) {
+            checkImages(name, before, manifest);
+        }
         FailoverCheck.require(before, manifest);
         before.ifPresent(object -> AppliedFields.keepOrigin(object, manifest));
         Ready ready = new Ready(name, before.map(Deployment::normalSpec), manifest, whole);
@@ -182,6 +186,14 @@ final class Deployment {
         before.ifPresent(object ->
                 losses(name).require(Statuses.spec(object), () -> Statuses.spec(whole ? manifest : dryRun(ready))));
         return ready;
+    }
+
+    private void checkImages(String name, Optional<JsonNode> before, ObjectNode manifest) {
+        ApplicationSpec spec = images.withMovedTags(before, Statuses.spec(manifest));
+        spec.annotations()
+                .forEach(
+                        (key, value) -> manifest.withObject("/spec/annotations").put(key, value));
+        DeclaredVolumes.require(name, spec, images.declared(before, spec));
     }
 
     /** Whether the manifest is valid by itself, so that it can be priced without a dry run. */
@@ -213,7 +225,8 @@ final class Deployment {
         return replaced;
     }
 
-    private List<ApplicationResult> roll(List<Ready> validated, CostEstimate cost) {
+    private List<ApplicationResult> roll(List<Ready> validated, NewStores stores) {
+        CostEstimate cost = stores.cost();
         List<Ready> all = new ArrayList<>(validated);
         // A dry run has not written the Secrets that the deploy itself creates.
         if (!mode.dryRun()) {
@@ -242,10 +255,14 @@ final class Deployment {
                             .stream())
                     .forEach(listener::progress);
         }
-        cost.admittedBalanceLine(replaced(all, written), written).ifPresent(listener::progress);
+        stores.show(listener);
+        cost.admittedBalanceLine(
+                        replaced(all, written),
+                        Stream.concat(written.stream(), stores.asApplications()).toList())
+                .ifPresent(listener::progress);
         List<ApplicationResult> outcomes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
-            outcomes.add(outcome(all.get(i), written.get(i), cost));
+            outcomes.add(outcome(all.get(i), written.get(i), cost, i == 0 ? stores.hourlyMicros() : Map.of()));
         }
         return outcomes;
     }
@@ -310,7 +327,7 @@ final class Deployment {
         return Statuses.spec(ready.whole() ? ready.manifest() : written);
     }
 
-    private ApplicationResult outcome(Ready ready, JsonNode written, CostEstimate cost) {
+    private ApplicationResult outcome(Ready ready, JsonNode written, CostEstimate cost, Map<String, Long> stores) {
         ready.manifest()
                 .withObject("/metadata")
                 .remove(List.of("resourceVersion", "uid")); // They apply to this attempt only.
@@ -318,21 +335,19 @@ final class Deployment {
         ApplicationView view = ApplicationView.of(retriedIfFailed(ready, written));
         if (mode.waits() && !mode.dryRun()) {
             long started = System.nanoTime();
-            Phase wanted = view.wantedReplicas() == 0 ? Phase.STOPPED : Phase.SERVING;
-            view = new Rollout(applications, listener)
-                    .await(
-                            ready.name(),
-                            view.object().at("/metadata/generation").asLong(),
-                            wanted,
-                            mode.timeout());
+            view = new RolloutWait(context, mode, ready.whole()).await(view, 0);
             context.awaitUrl(view, mode.timeout());
-            imageVolumes.ofReplicas(view);
             String seconds = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - started) / 1e9);
             listener.done(
                     view.phaseOrPending().toLowerCase(Locale.ROOT) + "  " + view.ready() + " replicas  " + seconds);
         }
         return new ApplicationResult(
-                view, plan(ready, written), ready.manifest(), null, cost.hourlyMicros(resultingSpec(ready, written)));
+                view,
+                plan(ready, written),
+                ready.manifest(),
+                null,
+                cost.hourlyMicros(mode.dryRun() ? resultingSpec(ready, written) : Statuses.spec(view.object())),
+                stores);
     }
 
     /** The cause of a failure can lie outside the spec, so deploying the same spec again starts a new attempt. */

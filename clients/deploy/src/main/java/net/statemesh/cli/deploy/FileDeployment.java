@@ -30,7 +30,7 @@ record FileDeployment(DeployContext context, DeployMode mode, FileSettings setti
         ManifestSet set = ManifestSet.read(files.texts());
         set.notes().forEach(note -> context.listener().progress("  ! " + note));
         List<Manifest> manifests = selected(set.manifests(), files, "object");
-        ObjectDeployment deployment = new ObjectDeployment(context, mode);
+        ObjectDeployment deployment = new ObjectDeployment(context, mode, new DeployedImages(context), false);
         deployment.check(manifests, (present, wanted) -> false, Set.of());
         manifests.forEach(manifest -> deployment.write(manifest, PodTrouble.TOLERATED_RESTARTS));
         deployment.finish();

@@ -13,18 +13,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
-import net.statemesh.api.application.Phase;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.application.Plan;
-import net.statemesh.cli.application.Rollout;
 import net.statemesh.cli.application.VolumeClaims;
 import net.statemesh.cli.billing.CostEstimate;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.Progress;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deploys Applications together with other objects. One thread calls {@link #check} with all manifests, {@link #write}
@@ -37,24 +36,24 @@ final class ObjectDeployment {
     private final Applications applications;
     private final DeployMode mode;
     private final ObjectWrites writes;
-    private final ImageVolumeWarnings imageVolumes;
+    private final DeployedImages images;
+    private final RolloutWait rollouts;
     private final Map<String, ObjectChange> checked = new HashMap<>();
     private final Map<String, Runnable> waits = new LinkedHashMap<>();
     private final Map<String, ApplicationResult> outcomes = new LinkedHashMap<>();
     private final List<ObjectChange> written = new ArrayList<>();
     private final List<String> unpriced = new ArrayList<>();
+    private @Nullable NewStores stores;
 
-    ObjectDeployment(DeployContext context, DeployMode mode) {
+    /** @param addsVolumes see {@link RolloutWait} */
+    ObjectDeployment(DeployContext context, DeployMode mode, DeployedImages images, boolean addsVolumes) {
         this.context = context;
         this.listener = context.listener();
         this.applications = context.applications();
         this.mode = mode;
         this.writes = new ObjectWrites(applications);
-        this.imageVolumes = new ImageVolumeWarnings(applications, listener);
-    }
-
-    ImageVolumeWarnings imageVolumes() {
-        return imageVolumes;
+        this.images = images;
+        this.rollouts = new RolloutWait(context, mode, addsVolumes);
     }
 
     /**
@@ -88,17 +87,21 @@ final class ObjectDeployment {
                 .noneMatch(each -> each.kind().equals("Project") || (each.isApplication() && needsWhatIsNew(each)))) {
             new QuotaCheck(applications, listener).require(planned.stream(), removed);
         }
-        if (manifests.stream().anyMatch(Manifest::isApplication)) {
-            Stream<ObjectNode> unplanned = manifests.stream()
-                    .filter(each -> each.isApplication() && needsWhatIsNew(each))
-                    .map(Manifest::object)
-                    .filter(dryRun::isWellFormed);
-            new SpendCheck(applications, listener)
-                    .require(
-                            new CostEstimate(applications.api(), applications.project()),
-                            Stream.concat(planned.stream(), unplanned),
-                            removed);
-        }
+        List<JsonNode> wanted = Stream.concat(
+                        planned.stream(),
+                        manifests.stream()
+                                .filter(each -> each.isApplication() && needsWhatIsNew(each))
+                                .map(Manifest::object)
+                                .filter(dryRun::isWellFormed))
+                .toList();
+        Stream<JsonNode> created = checked.values().stream()
+                .filter(write -> write.change() == Plan.Kind.CREATED && write.checked())
+                .map(write -> write.manifest().object());
+        stores = NewStores.of(
+                applications,
+                new CostEstimate(applications.api(), applications.project()),
+                Stream.concat(wanted.stream(), created).toList());
+        new SpendCheck(applications, listener).require(stores, wanted.stream(), removed);
     }
 
     /** Whether the application needs a project or volume from this deploy, which a dry run does not create. */
@@ -142,6 +145,9 @@ final class ObjectDeployment {
             }
         }
         written.add(write);
+        if (Progress.hasPods(manifest) || manifest.kind().equals("VirtualMachine")) {
+            unpriced.add(manifest.name());
+        }
         listener.progress(write.line(mode.dryRun()));
         if (neededAtOnce) {
             await(manifest);
@@ -154,8 +160,8 @@ final class ObjectDeployment {
             listener.progress(application.name() + "  would run once, unless it has completed as it is");
             return;
         }
-        ApplicationView stopped =
-                awaited(Objects.requireNonNull(outcomes.get(application.name())).view(), 0);
+        ApplicationView stopped = rollouts.await(
+                Objects.requireNonNull(outcomes.get(application.name())).view(), 0);
         OneOffRun run = OneOffRun.of(applications, stopped);
         waits.put(key(application), () -> run.await(mode.timeout(), listener));
     }
@@ -170,37 +176,34 @@ final class ObjectDeployment {
         }
     }
 
-    /** Waits for the remaining objects, if the mode asks for that. */
+    /** Shows the price of new stores, and waits for the remaining objects if the mode asks for that. */
     void finish() {
+        Objects.requireNonNull(stores).show(listener);
         if (mode.waits() && !mode.dryRun()) {
             waits.values().forEach(Runnable::run);
         }
     }
 
     DeployResult result() {
-        return new DeployResult(List.copyOf(outcomes.values()), List.copyOf(written), true, List.copyOf(unpriced));
+        return new DeployResult(
+                List.copyOf(outcomes.values()),
+                List.copyOf(written),
+                true,
+                List.copyOf(unpriced),
+                Objects.requireNonNull(stores).hourlyMicros());
     }
 
     private ApplicationResult served(ApplicationResult outcome, int toleratedRestarts) {
-        ApplicationView view = awaited(outcome.view(), toleratedRestarts);
+        ApplicationView view = rollouts.await(outcome.view(), toleratedRestarts);
         context.awaitUrl(view, mode.timeout());
-        imageVolumes.ofReplicas(view);
         listener.done(view.name() + "  " + view.phaseOrPending().toLowerCase(Locale.ROOT) + "  " + view.ready()
                 + " replicas");
         return outcome.withView(view);
     }
 
-    private ApplicationView awaited(ApplicationView written, int toleratedRestarts) {
-        return new Rollout(applications, listener, toleratedRestarts)
-                .await(
-                        written.name(),
-                        written.object().at("/metadata/generation").asLong(),
-                        written.wantedReplicas() == 0 ? Phase.STOPPED : Phase.SERVING,
-                        mode.timeout());
-    }
-
     private Deployment deployment(DeployContext within, boolean dryRun) {
-        return new Deployment(within, new DeployMode(mode.onlyNew(), dryRun, false, mode.timeout(), mode.accepted()));
+        return new Deployment(
+                within, new DeployMode(mode.onlyNew(), dryRun, false, mode.timeout(), mode.accepted()), images);
     }
 
     private String key(Manifest manifest) {

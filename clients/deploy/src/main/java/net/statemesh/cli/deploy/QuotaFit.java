@@ -102,7 +102,10 @@ record QuotaFit(
                             .limit(1)
                             .map(limit -> "  ! The update of " + each.getKey()
                                     + " needs one extra replica, and the project's quota of " + limit.noun
-                                    + " has no capacity for it → use fewer or smaller replicas first");
+                                    + " has no capacity for it → ask the zone administrator for a larger quota, or "
+                                    + (replicas(before) == 1
+                                            ? "stop the application first, which interrupts it"
+                                            : "use fewer or smaller replicas first"));
                 })
                 .toList();
     }

@@ -33,10 +33,12 @@ record SettingsDeployment(
     ApplicationResult run() {
         Applications applications = context.applications();
         String name = request.name();
+        DeployedImages images = new DeployedImages(context);
         // Settings remove a guard only by naming it.
-        Deployment deployment = new Deployment(context, mode.accepting(Loss.GUARD));
+        Deployment deployment = new Deployment(context, mode.accepting(Loss.GUARD), images);
         deployment.checkName(name);
         Optional<BuiltImage> built = Optional.ofNullable(request.source()).map(this::build);
+        built.ifPresent(found -> images.know(found.image(), found.volumes()));
         Optional<BuiltImage.Detected> detected = built.map(BuiltImage::detected);
         AppSettings settings = detected.map(found -> withPort(found.port())).orElse(request.settings());
         AtomicBoolean exists = new AtomicBoolean();
@@ -53,10 +55,11 @@ record SettingsDeployment(
                             Statuses.spec(object).containers().getFirst().image()))
                     .orElseThrow(() -> needsSource(name));
             GivenSecrets secrets = new GivenSecrets(applications, name);
-            ApplicationSpec spec = guard.admit(before) == WriteGuard.Scope.IMAGE
+            ApplicationSpec changed = guard.admit(before) == WriteGuard.Scope.IMAGE
                     ? SpecChange.withImage(Statuses.spec(before.orElseThrow()), image, detected)
                     : SpecChange.apply(name, before.map(Statuses::spec), image, settings, detected, secrets::place);
-            built.ifPresent(found -> deployment.imageVolumes().ofBuild(name, found.volumes(), spec));
+            ApplicationSpec spec = images.withVolumes(
+                    name, before, request.image() == null ? changed : images.withNamedTag(before, changed));
             built.ifPresent(found -> warnOfBuildVariables(found, spec));
             return deployment.replace(name, before, spec, annotations(built, before), secrets::write);
         });

@@ -141,10 +141,18 @@ public final class SpecChange {
         boolean decided = settings.unsetEnv().contains(PORT)
                 || spec.containers().getFirst().env().stream()
                         .anyMatch(each -> each.name().equals(PORT));
-        return detected.needsPort() && settings.port() != null && !decided
-                ? withVariables(
-                        released, List.of(EnvVariable.of(PORT, settings.port().toString())))
-                : released;
+        if (!detected.needsPort() || settings.port() == null || decided) {
+            return released;
+        }
+        int count = spec.containers().getFirst().env().size();
+        if (count == ContainerSpec.MAX_ENV) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    "The application has " + count + " variables, which is the limit, and the deploy has to add PORT.",
+                    "remove one variable, or set PORT in the Dockerfile");
+        }
+        return withVariables(
+                released, List.of(EnvVariable.of(PORT, settings.port().toString())));
     }
 
     /**

@@ -15,13 +15,12 @@ import net.statemesh.cli.billing.CostEstimate;
  * unreadable account cause only a warning, and a paused project is not checked.
  */
 record SpendCheck(Applications applications, DeployListener listener) {
-    /** @param wanted the Applications as they would be stored; the stream is consumed only if the project is billed */
-    void require(CostEstimate cost, Stream<? extends JsonNode> wanted) {
-        require(cost, wanted, Set.of());
-    }
-
-    /** @param removed the names of the applications that the deploy deletes */
-    void require(CostEstimate cost, Stream<? extends JsonNode> wanted, Set<String> removed) {
+    /**
+     * @param wanted the Applications as they would be stored; the stream is consumed only if the project is billed
+     * @param removed the names of the applications that the deploy deletes
+     */
+    void require(NewStores stores, Stream<? extends JsonNode> wanted, Set<String> removed) {
+        CostEstimate cost = stores.cost();
         if (!cost.knowsFunds() && !cost.failedToReadFunds()) {
             return;
         }
@@ -31,7 +30,9 @@ record SpendCheck(Applications applications, DeployListener listener) {
                 .flatMap(name -> applications.byName(name).stream());
         cost.admit(
                         before.map(Statuses::spec).toList(),
-                        after.stream().map(Statuses::spec).toList())
+                        Stream.concat(after.stream(), stores.asApplications())
+                                .map(Statuses::spec)
+                                .toList())
                 .ifPresent(warning -> listener.progress("  ! " + warning));
     }
 }

@@ -75,6 +75,11 @@ public record ClientBuilder(ZoneRegistry registry, Environment environment, Plac
         });
     }
 
+    @Override
+    public boolean runsOnUsersMachine() {
+        return true;
+    }
+
     /** A local git is preferred, because it has the user's keys and can reach private networks. */
     private boolean zoneHasToFetch(BuildRequest request) {
         return request.source() instanceof BuildSource.Git && place != Place.LOCAL && !GitCheckout.isPossible();

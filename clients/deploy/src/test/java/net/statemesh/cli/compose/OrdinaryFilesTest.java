@@ -40,7 +40,7 @@ class OrdinaryFilesTest {
     })
     void aDataFolderBecomesAVolume(String mount, String name, String path) {
         assertThat(web(ProjectFolder.ofWeb("volumes: ['" + mount + "']")).volumes())
-                .containsExactly(new Mounts.Volume(name, path, new Quantity("10Gi"), null));
+                .containsExactly(new Mounts.Volume(name, path, new Quantity("10Gi"), null, false));
     }
 
     @Test

@@ -22,6 +22,13 @@ class SharedVolumesTest {
     }
 
     @Test
+    void readOnlyVolumeStaysReadOnly() {
+        assertThat(specOfA("a: {image: a, volumes: ['media:/media:ro']}", "{}").volumes())
+                .extracting(Mounts.Volume::readOnly)
+                .containsExactly(true);
+    }
+
+    @Test
     void volumeOfSeveralReplicasBecomesAFileSystem() {
         ApplicationSpec spec = specOfA("a: {image: a, scale: 3, volumes: ['media:/media']}", "{}");
 

@@ -39,7 +39,7 @@ class WellKnownStacksTest {
                 """).stack();
         assertThat(published(stack)).containsExactly("blog:80");
         assertThat(spec(stack, "db").volumes())
-                .containsExactly(new Mounts.Volume("db-data", "/var/lib/mysql", new Quantity("20Gi"), "fast"));
+                .containsExactly(new Mounts.Volume("db-data", "/var/lib/mysql", new Quantity("20Gi"), "fast", false));
         assertThat(stack.workloads()).allMatch(workload -> workload.life() == Workload.Life.RESTARTING);
         assertThat(ProjectFolder.visible(stack)).doesNotContain("hush");
     }
@@ -199,7 +199,8 @@ class WellKnownStacksTest {
                 volumes: {code: {external: true, name: restored}}
                 """).stack();
         assertThat(published(stack)).containsExactly("git:3000");
-        assertThat(spec(stack, "git").volumes()).containsExactly(new Mounts.Volume("restored", "/data", null, null));
+        assertThat(spec(stack, "git").volumes())
+                .containsExactly(new Mounts.Volume("restored", "/data", null, null, false));
     }
 
     @Test

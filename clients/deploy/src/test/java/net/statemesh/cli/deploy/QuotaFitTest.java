@@ -95,6 +95,18 @@ class QuotaFitTest {
         assertThat(fit.warnings()).hasSize(warnings);
     }
 
+    @Test
+    void singleReplicaIsAdvisedToGetALargerQuotaOrToStop() throws JsonProcessingException {
+        QuotaFit fit = fit(
+                json("{'spec': {'quota': {'pods': 1}}}"),
+                Map.of("a", spec("1", "'replicas': 1")),
+                Map.of("a", spec("2", "'replicas': 1")));
+
+        assertThat(fit.warnings().getFirst())
+                .contains("larger quota", "stop the application first")
+                .doesNotContain("fewer");
+    }
+
     private static QuotaFit fit(
             JsonNode project, Map<String, ApplicationSpec> present, Map<String, ApplicationSpec> wanted) {
         return new QuotaFit(project, present, wanted, Map.of());

@@ -59,7 +59,7 @@ record PlayedVolumes(PlayedCloud zone, String project) {
 
     private static ApplicationSpec spec(String file) {
         return ApplicationSpec.of(ContainerSpec.of("db", "db:1"))
-                .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity("1Gi"), "played")))
+                .volumes(List.of(new Mounts.Volume("data", "/data", new Quantity("1Gi"), "played", false)))
                 .files(List.of(new Mounts.File("/etc/db.conf", file, null, null, false)))
                 .build();
     }
