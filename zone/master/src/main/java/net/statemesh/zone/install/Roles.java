@@ -59,7 +59,7 @@ public final class Roles {
                 MASTER,
                 rule(ApiGroup.GROUP, "applications", "list", "watch", "create", "update", "patch", "delete"),
                 rule(ApiGroup.GROUP, "projects", "list", "watch", "update"),
-                rule(ApiGroup.GROUP, "releases", "list", "watch", "create", "delete"),
+                rule(ApiGroup.GROUP, "releases", "list", "watch", "create", "update", "delete"),
                 rule(ApiGroup.GROUP, "runs", "get", "list", "watch", "create", "delete"),
                 rule(ApiGroup.GROUP, "runs/status", "update"),
                 rule(ApiGroup.GROUP, "virtualmachines", "list", "watch", "patch", "delete"),
