@@ -30,7 +30,7 @@ record DatabaseCost(ProjectDatabases databases, Console console) {
         return ApplicationSpec.of(
                         ContainerSpec.of(DatabaseNames.CONTAINER, spec.engine().word())
                                 .withResources(ComputeResources.exactly(spec.cpu(), spec.memory())))
-                .volumes(List.of(new Mounts.Volume("data", "/data", spec.size(), null)))
+                .volumes(List.of(new Mounts.Volume("data", "/data", spec.size(), null, false)))
                 .build();
     }
 }

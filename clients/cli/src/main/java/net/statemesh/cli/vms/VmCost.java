@@ -38,7 +38,8 @@ record VmCost(ProjectVms machines, Console console) {
                                 disk.name(),
                                 RunnerPod.DISKS + "/" + disk.name(),
                                 Quantities.ofBytes(disk.volumeBytes()),
-                                disk.storageClass()))
+                                disk.storageClass(),
+                                false))
                         .toList())
                 .stopped(stopped)
                 .build();

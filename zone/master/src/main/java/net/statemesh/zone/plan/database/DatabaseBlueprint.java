@@ -93,7 +93,7 @@ record DatabaseBlueprint(DatabaseObservation seen) {
                         : present.getMetadata());
         wanted.setSpec(ApplicationSpec.of(container)
                 .entrypoints(spec.publicAccess() ? List.of(tls) : List.of())
-                .volumes(List.of(new Mounts.Volume(seen.server(), DATA, null, null)))
+                .volumes(List.of(new Mounts.Volume(seen.server(), DATA, null, null, false)))
                 .secrets(List.of(new Mounts.Secret(
                         TOKEN_FILE,
                         new EnvVariable.SecretKey(DatabaseNames.serverSecret(seen.name()), ServerSecret.TOKEN),
