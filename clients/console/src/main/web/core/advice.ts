@@ -12,7 +12,7 @@ const PHRASES: [RegExp, string][] = [
   [/^--build-arg (?=cannot|is)/, "Build variables "],
   [/-e gives variables to the application, --build-arg to its build/, "enter its content under Secrets or Build variables"],
   [/→ --remove-orphans/, "→ delete it on its page if you no longer need it"],
-  [/--volume data:PATH:10Gi, or 'volumes' in the file/, "Volume path in the form, or 'volumes' in a Compose file"],
+  [/, or mount a file system: --shared \S+/, ", or share a named volume in a Compose file"],
   [/deploy to another --project/, "deploy to another project"],
   [/if both are the same, write 'name: ([\w-]+)'/, "if both are the same, enter $1 under Name"],
   [/so it needs --image, --path or -f/, "so it needs an image or a repository"],
@@ -26,7 +26,7 @@ const PHRASES: [RegExp, string][] = [
 
 /** Whole next steps. An empty one is left out: it does not apply here, or it would delete something that still serves. */
 const STEPS: [RegExp, string][] = [
-  [/--help$|^statemesh (apps delete|status|up|logs master)\b|^(--project|--timeout|kubectl explain) |-f zone\.yaml$/, ""],
+  [/--help$|^statemesh (apps delete|status|up|logs master)\b|^(--project|--timeout|--scratch|kubectl explain) |-f zone\.yaml$/, ""],
   [/^statemesh apps (?:explain|info) (\S+)$/, "see the replicas and events of $1 under Overview"],
   [/^statemesh apps logs (\S+).*/, "see the output of $1 under Logs"],
   [/^statemesh apps releases (\S+)$/, "see the releases of $1 under Releases"],

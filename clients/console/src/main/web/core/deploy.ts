@@ -44,6 +44,9 @@ export function deployRequest(source: Source, fields: Fields, existing?: string,
   }
   const origin = text(source);
   if (!origin && !existing) return undefined;
+  if (text("volumeSize") && !text("volumePath")) {
+    throw new Problem("The volume has a size, but no path.", { next: ["enter its folder under Volume path, or clear Volume size"] });
+  }
   const name = existing ?? text("name") ?? suggestName(origin ?? "");
   return {
     name,

@@ -14,7 +14,6 @@ public final class Reason {
     public static final String HOST_TAKEN = "HostTaken";
     public static final String SECRET_MISSING = "SecretMissing";
     public static final String VOLUME_NOT_MOUNTED = "VolumeNotMounted";
-    public static final String IMAGE_VOLUME_NOT_PERSISTENT = "ImageVolumeNotPersistent";
     public static final String IMAGE_PULL_FAILED = "ImagePullFailed";
     /** The network or the registry has interrupted a pull, and the node will try again. */
     public static final String IMAGE_PULL_INTERRUPTED = "ImagePullInterrupted";

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.price;
 
-import net.statemesh.api.application.ComputeResources;
 import io.fabric8.kubernetes.api.model.Quantity;
+import net.statemesh.api.application.ComputeResources;
 
 /** The sizes of the services that the master runs in a project for its stores, and that the project pays for. */
 public final class ServiceSizes {
