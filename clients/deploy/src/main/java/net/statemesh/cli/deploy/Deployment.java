@@ -115,8 +115,8 @@ final class Deployment {
     }
 
     /**
-     * Deploys a part of a larger deploy. The caller checks the quota and the spend limit, and prices the stores, because only the sum of the
-     * parts has to fit.
+     * Deploys a part of a larger deploy. The caller prices the stores and checks the quota and the spend limit, because
+     * only the sum of the parts has to fit.
      */
     List<ApplicationResult> fromPart(List<ObjectNode> manifests) {
         return roll(validated(manifests), new NewStores(estimate(), List.of()));

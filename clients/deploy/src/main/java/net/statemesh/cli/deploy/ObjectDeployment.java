@@ -45,7 +45,7 @@ final class ObjectDeployment {
     private final List<String> unpriced = new ArrayList<>();
     private @Nullable NewStores stores;
 
-    /** @param addsVolumes see {@link RolloutWait} */
+    /** {@link RolloutWait} describes {@code addsVolumes}. */
     ObjectDeployment(DeployContext context, DeployMode mode, DeployedImages images, boolean addsVolumes) {
         this.context = context;
         this.listener = context.listener();

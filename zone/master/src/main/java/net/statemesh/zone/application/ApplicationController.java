@@ -212,8 +212,9 @@ public final class ApplicationController implements AutoCloseable {
         }
         Optional<String> concealment = LastApplied.concealingPatch(application);
         if (concealment.isPresent()) {
-            client.resource(application).patch(PatchContext.of(PatchType.JSON_MERGE), concealment.get());
-            return; // The write requeues the application.
+            written.wrote(client.resource(application).patch(PatchContext.of(PatchType.JSON_MERGE), concealment.get()));
+            queue.add(key);
+            return;
         }
         String id = status.id();
         addresses.grant(key, application, status, () -> planAndApply(key, application, status, id));

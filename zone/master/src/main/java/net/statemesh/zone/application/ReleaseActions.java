@@ -121,7 +121,15 @@ public final class ReleaseActions {
         changed.setMetadata(release.getMetadata());
         changed.setSpec(spec);
         changed.setStatus(release.getStatus());
-        written.wrote(client.resource(changed).update());
+        try {
+            written.wrote(client.resource(changed).update());
+        } catch (KubernetesClientException e) {
+            // A refusal must not keep failed replicas from being replaced. The next reconciliation tries again.
+            if (!ReplicaActions.REFUSALS.contains(e.getCode())) {
+                throw e;
+            }
+            LOG.warn("cannot conceal variables release={} status={}", ObjectKey.of(release), e.getCode());
+        }
     }
 
     private static Stream<EnvVariable> variables(ReleaseSpec spec) {

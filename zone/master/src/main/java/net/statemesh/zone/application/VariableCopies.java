@@ -3,8 +3,11 @@ package net.statemesh.zone.application;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.util.List;
 import java.util.Set;
 import net.statemesh.api.Labels;
 import net.statemesh.api.StatusConditions;
@@ -17,12 +20,23 @@ import net.statemesh.machine.Json;
 record VariableCopies(KubernetesClient client, String project, String application) {
     void remove(Set<String> names) {
         deleteFinishedRunPods(names);
-        client.resources(Source.class)
-                .inNamespace(project)
-                .withField("metadata.name", application)
-                .list()
-                .getItems()
-                .forEach(source -> removeFromSettings(source, names));
+        sources().forEach(source -> removeFromSettings(source, names));
+    }
+
+    /** On an existing cluster, the master may not read Sources, and nothing builds them. */
+    private List<Source> sources() {
+        try {
+            return client.resources(Source.class)
+                    .inNamespace(project)
+                    .withField("metadata.name", application)
+                    .list()
+                    .getItems();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                throw e;
+            }
+            return List.of();
+        }
     }
 
     private void deleteFinishedRunPods(Set<String> names) {
