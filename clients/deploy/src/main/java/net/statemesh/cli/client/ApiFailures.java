@@ -13,12 +13,16 @@ import javax.net.ssl.SSLException;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.UserNames;
 import net.statemesh.api.error.ErrorCode;
+import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import org.jspecify.annotations.Nullable;
 
 /** Converts an API server's error responses (Status in the Kubernetes API conventions) into errors for users. */
 final class ApiFailures {
     private static final Pattern OWN_CODE = Pattern.compile("(SM-[A-Z]+-\\d{3}): (.*)", Pattern.DOTALL);
+    /** The denial by one of the zone's admission policies, with a code, a sentence and a next step. */
+    private static final Pattern DENIED = Pattern.compile(" denied request: (SM-[A-Z]+-\\d{3}): (.*)\\. (To .*)\\.$");
+
     private static final Pattern FORBIDDEN =
             Pattern.compile("User \"([^\"]*)\" cannot (\\w+) resource \"([^\"]*)\"(?: in API group \"[^\"]*\")?"
                     + "(?: in the namespace \"([^\"]*)\")?");
@@ -33,6 +37,14 @@ final class ApiFailures {
         if (own.matches()) {
             return new StateMeshException(
                     new ErrorCode(own.group(1), codeFor(status).kind()), own.group(2), causes(body), List.of());
+        }
+        Matcher denied = DENIED.matcher(message);
+        if (denied.find()) {
+            return failure(
+                    new ErrorCode(denied.group(1), ErrorKind.USER),
+                    denied.group(2) + ".",
+                    List.of(),
+                    "t" + denied.group(3).substring(1));
         }
         return switch (status) {
             case 401 ->
