@@ -53,6 +53,7 @@ import net.statemesh.kube.embedded.pod.Eviction;
 import net.statemesh.kube.embedded.pod.PodPriority;
 import net.statemesh.kube.embedded.pod.ServiceAccountAdmission;
 import net.statemesh.kube.embedded.pod.TokenVolume;
+import net.statemesh.kube.embedded.policy.ValidatingPolicies;
 import net.statemesh.kube.embedded.proxy.KubeletConnector;
 import net.statemesh.kube.embedded.proxy.NodeProxy;
 import net.statemesh.kube.embedded.proxy.PodLogs;
@@ -154,9 +155,12 @@ public final class ApiServer implements AutoCloseable {
                 store,
                 address ->
                         config.podAccess().map(access -> access.isPod(address)).orElse(true));
-        Admission admission = admission(
-                        config, store, new AdmissionWebhooks(store, registry, targets, config.exemptions()), quotas)
-                .withSteps(steps);
+        Admission.Webhooks reviews = new ValidatingPolicies(
+                config.policies(),
+                store,
+                registry,
+                new AdmissionWebhooks(store, registry, targets, config.exemptions()));
+        Admission admission = admission(config, store, reviews, quotas).withSteps(steps);
         Watches watches = new Watches(store);
         store.subscribe(CustomTypes.RESOURCE, "", store.revision(), watches::definitionChanged);
         Rbac rbac = new Rbac(store);

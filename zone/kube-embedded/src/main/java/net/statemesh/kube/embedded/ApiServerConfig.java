@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.kube.embedded;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import net.statemesh.machine.Ipv4Range;
  * @param podAccess if empty, pods cannot discover the server
  * @param exemptions the requests that bypass admission webhooks
  * @param podCheck warns about pods that nodes would reject
+ * @param policies the ValidatingAdmissionPolicies to enforce
  */
 public record ApiServerConfig(
         Path dataDirectory,
@@ -36,13 +38,15 @@ public record ApiServerConfig(
         Optional<Ipv4Range> serviceAddresses,
         Optional<PodAccess> podAccess,
         Exemptions exemptions,
-        PodCheck podCheck) {
+        PodCheck podCheck,
+        List<JsonNode> policies) {
     private static final NodeLabels LEGACY_NODE_LABELS = new NodeLabels(
             List.of("statemesh.net/only-project", "statemesh.net/profile"),
             List.of("statemesh.net/operator", "topology.kubernetes.io/region", "topology.kubernetes.io/zone"));
 
     public ApiServerConfig {
         listen = List.copyOf(listen);
+        policies = List.copyOf(policies);
         if (listen.isEmpty()) {
             throw new IllegalArgumentException("listen must name at least one host:port");
         }
@@ -74,7 +78,8 @@ public record ApiServerConfig(
                 serviceAddresses,
                 podAccess,
                 exemptions,
-                PodCheck.NONE);
+                PodCheck.NONE,
+                List.of());
     }
 
     public ApiServerConfig(
@@ -127,23 +132,31 @@ public record ApiServerConfig(
     }
 
     public ApiServerConfig withServiceAddresses(Ipv4Range range) {
-        return with(Optional.of(range), podAccess, exemptions, podCheck);
+        return with(Optional.of(range), podAccess, exemptions, podCheck, policies);
     }
 
     public ApiServerConfig withPodAccess(PodAccess access) {
-        return with(serviceAddresses, Optional.of(access), exemptions, podCheck);
+        return with(serviceAddresses, Optional.of(access), exemptions, podCheck, policies);
     }
 
     public ApiServerConfig withExemptions(Exemptions more) {
-        return with(serviceAddresses, podAccess, more, podCheck);
+        return with(serviceAddresses, podAccess, more, podCheck, policies);
     }
 
     public ApiServerConfig withPodCheck(PodCheck check) {
-        return with(serviceAddresses, podAccess, exemptions, check);
+        return with(serviceAddresses, podAccess, exemptions, check, policies);
+    }
+
+    public ApiServerConfig withPolicies(List<JsonNode> enforced) {
+        return with(serviceAddresses, podAccess, exemptions, podCheck, enforced);
     }
 
     private ApiServerConfig with(
-            Optional<Ipv4Range> range, Optional<PodAccess> access, Exemptions exempt, PodCheck check) {
+            Optional<Ipv4Range> range,
+            Optional<PodAccess> access,
+            Exemptions exempt,
+            PodCheck check,
+            List<JsonNode> enforced) {
         return new ApiServerConfig(
                 dataDirectory,
                 listen,
@@ -157,7 +170,8 @@ public record ApiServerConfig(
                 range,
                 access,
                 exempt,
-                check);
+                check,
+                enforced);
     }
 
     /**

@@ -8,7 +8,9 @@ import dev.cel.common.CelOptions;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.CelTypeProvider;
 import dev.cel.common.types.OptionalType;
+import dev.cel.common.types.SimpleType;
 import dev.cel.compiler.CelCompiler;
+import dev.cel.compiler.CelCompilerBuilder;
 import dev.cel.compiler.CelCompilerFactory;
 import dev.cel.extensions.CelExtensions;
 import dev.cel.extensions.CelListsExtensions;
@@ -22,6 +24,7 @@ import dev.cel.runtime.CelStandardFunctions.StandardFunction;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The CEL language as Kubernetes configures it. Loading this class loads the CEL library, which a zone without rules
@@ -63,6 +66,21 @@ final class Environment {
 
     /** A type checker for the rules of one schema node. */
     static CelCompiler compiler(Map<String, CelType> structs, CelType self, boolean isOldSelfOptional) {
+        return language()
+                .setTypeProvider(new Structs(structs))
+                .addVar(SELF, self)
+                .addVar(OLD_SELF, isOldSelfOptional ? OptionalType.create(self) : self)
+                .build();
+    }
+
+    /** A compiler for expressions whose variables have no schema. */
+    static CelCompiler compiler(Stream<String> variables) {
+        CelCompilerBuilder builder = language();
+        variables.forEach(name -> builder.addVar(name, SimpleType.DYN));
+        return builder.build();
+    }
+
+    private static CelCompilerBuilder language() {
         return CelCompilerFactory.standardCelCompilerBuilder()
                 .setOptions(OPTIONS)
                 .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
@@ -72,11 +90,7 @@ final class Environment {
                         CelExtensions.optional(),
                         CelExtensions.comprehensions(),
                         LISTS)
-                .addFunctionDeclarations(FUNCTIONS.declarations())
-                .setTypeProvider(new Structs(structs))
-                .addVar(SELF, self)
-                .addVar(OLD_SELF, isOldSelfOptional ? OptionalType.create(self) : self)
-                .build();
+                .addFunctionDeclarations(FUNCTIONS.declarations());
     }
 
     static CelRuntime.Program program(CelAbstractSyntaxTree checked) throws CelEvaluationException {
