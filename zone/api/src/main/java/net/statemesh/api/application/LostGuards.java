@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import net.statemesh.api.route.RulesJson;
+import net.statemesh.api.route.PathGuard;
+import net.statemesh.api.route.PathScope;
+import net.statemesh.api.route.RouteRules;
 
 /**
  * Finds the paths that lose a guard when entrypoints change, and so admit more clients. A guard is a rule that requires
@@ -21,21 +23,49 @@ public final class LostGuards {
 
     /** Returns the paths or ports that have a kind of guard in {@code before}, and that {@code after} serves without it. */
     public static List<String> between(List<Entrypoint> before, List<Entrypoint> after) {
-        return Stream.concat(before.stream(), after.stream())
-                .filter(place -> serving(after, place).isPresent()
-                        && !guards(after, place).containsAll(guards(before, place)))
+        return places(before, after)
+                .filter(place -> serving(after, place)
+                        .filter(route -> isLost(before, after, route, place))
+                        .isPresent())
                 .map(LostGuards::describe)
                 .distinct()
                 .toList();
     }
 
-    /** Guards accumulate along the paths to one port, except for an entrypoint that is {@code public}. */
-    private static List<String> guards(List<Entrypoint> entrypoints, Entrypoint place) {
-        return serving(entrypoints, place).stream()
-                .flatMap(own -> entrypoints.stream().filter(each -> each.equals(own) || inherits(own, each)))
-                .flatMap(each -> Stream.ofNullable(each.rules()))
-                .flatMap(rules -> RULES.stream().filter(RulesJson.tree(rules)::has))
+    /** The entrypoints, and each guarded path on the other hosts, which may have inherited its guard. */
+    private static Stream<Entrypoint> places(List<Entrypoint> before, List<Entrypoint> after) {
+        Stream<Entrypoint> onOtherHosts = before.stream()
+                .filter(guarded -> isGuarded(guarded) && isHttp(guarded))
+                .flatMap(guarded -> after.stream()
+                        .filter(LostGuards::isHttp)
+                        .map(route -> new Entrypoint(route.host(), guarded.path(), guarded.pathType(), route.port())));
+        return Stream.concat(Stream.concat(before.stream(), after.stream()), onOtherHosts.distinct());
+    }
+
+    /** A place that was not served before must have the guards that its port had on other hosts. */
+    private static boolean isLost(List<Entrypoint> before, List<Entrypoint> after, Entrypoint route, Entrypoint place) {
+        RouteRules now = guards(after, route, place);
+        return !now.inheriting(guards(before, serving(before, place).orElseGet(() -> route.withRules(null)), place))
+                .equals(now);
+    }
+
+    /** Returns the guards that requests for {@code place} must pass when {@code route} receives them. */
+    private static RouteRules guards(List<Entrypoint> entrypoints, Entrypoint route, Entrypoint place) {
+        RouteRules own = Objects.requireNonNullElse(route.rules(), RouteRules.NONE);
+        boolean inherits = isHttp(route) && !Boolean.TRUE.equals(own.publicAccess());
+        List<Guard> onPort = entrypoints.stream()
+                .filter(other -> inherits && isHttp(other) && other.port().equals(route.port()))
+                .map(other -> new Guard(scope(other), Objects.requireNonNullElse(other.rules(), RouteRules.NONE)))
                 .toList();
+        return PathGuard.accumulate(scope(place), onPort, own);
+    }
+
+    private record Guard(PathScope scope, RouteRules rules) implements PathGuard {}
+
+    private static PathScope scope(Entrypoint entrypoint) {
+        return isHttp(entrypoint)
+                ? PathScope.of(entrypoint.path(), entrypoint.pathType() == Entrypoint.PathType.EXACT)
+                : PathScope.ALL;
     }
 
     /**
@@ -49,18 +79,16 @@ public final class LostGuards {
                         .thenComparingInt(each -> each.path().length()));
     }
 
-    private static boolean inherits(Entrypoint inner, Entrypoint outer) {
-        boolean isPublic =
-                inner.rules() != null && Boolean.TRUE.equals(inner.rules().publicAccess());
-        return !isPublic && inner.port().equals(outer.port()) && encloses(outer, inner);
-    }
-
     private static boolean encloses(Entrypoint outer, Entrypoint inner) {
-        return outer.speaks() == Entrypoint.Protocol.HTTP
-                && inner.speaks() == Entrypoint.Protocol.HTTP
+        return isHttp(outer)
+                && isHttp(inner)
                 && outer.pathType() == Entrypoint.PathType.PREFIX
                 && Objects.equals(outer.host(), inner.host())
-                && outer.covers(inner.path());
+                && scope(outer).covers(scope(inner));
+    }
+
+    private static boolean isHttp(Entrypoint entrypoint) {
+        return entrypoint.speaks() == Entrypoint.Protocol.HTTP;
     }
 
     static boolean isGuarded(Entrypoint entrypoint) {
@@ -68,7 +96,7 @@ public final class LostGuards {
     }
 
     private static String describe(Entrypoint place) {
-        return place.speaks() == Entrypoint.Protocol.HTTP
+        return isHttp(place)
                 ? Objects.requireNonNullElse(place.host(), "") + place.path()
                 : place.speaks().word() + " port " + place.port();
     }

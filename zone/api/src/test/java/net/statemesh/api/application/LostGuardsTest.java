@@ -48,6 +48,16 @@ class LostGuardsTest {
         }
     }
 
+    @Test
+    void anotherHostLosesTheGuardThatItInherited() {
+        Entrypoint other = new Entrypoint("b.test", "/", Entrypoint.PathType.PREFIX, 80);
+        Entrypoint admin = entrypoints("/admin!").getFirst();
+
+        assertThat(LostGuards.between(List.of(admin), List.of(admin, other))).isEmpty();
+        assertThat(LostGuards.between(List.of(admin, other), List.of(other))).containsExactly("b.test/admin");
+        assertThat(LostGuards.between(entrypoints("/!"), List.of(other))).containsExactly("b.test/");
+    }
+
     private static List<Entrypoint> entrypoints(String paths) {
         return Stream.of(paths.split(" "))
                 .map(path -> new Entrypoint(

@@ -3,6 +3,8 @@ package net.statemesh.ingress.route;
 
 import java.util.List;
 import java.util.Objects;
+import net.statemesh.api.route.PathGuard;
+import net.statemesh.api.route.PathScope;
 import net.statemesh.api.route.Refused;
 import net.statemesh.api.route.RequestMatch;
 import net.statemesh.api.route.RoutePath;
@@ -17,7 +19,7 @@ import net.statemesh.ingress.rules.CanonicalPath;
  * @param rules only the address list, passwords and client CA; none if the guarding route is refused, which closes
  *     the routes that inherit from it
  */
-record BackendGuard(CanonicalPath path, boolean exact, RequestMatch match, RouteRules rules) {
+record BackendGuard(CanonicalPath path, boolean exact, RequestMatch match, RouteRules rules) implements PathGuard {
     static BackendGuard of(HostPaths.Claimed route) {
         RouteRules guard = RouteRules.NONE.withGuardOf(route.rules());
         if (!route.isHttp()) {
@@ -36,19 +38,14 @@ record BackendGuard(CanonicalPath path, boolean exact, RequestMatch match, Route
         return CanonicalPath.ofConfigured(RoutePath.onTheWire(configured, false));
     }
 
-    int specificity() {
-        return 2 * path.segments().size() + (exact ? 1 : 0);
+    @Override
+    public PathScope scope() {
+        return new PathScope(path.segments(), exact);
     }
 
     /** Whether every path of {@code other} is one of these. */
     boolean covers(BackendGuard other) {
-        return exact ? other.exact && path.equals(other.path) : isWithin(other.path, path);
-    }
-
-    private static boolean isWithin(CanonicalPath inner, CanonicalPath outer) {
-        List<String> prefix = outer.segments();
-        return inner.segments().size() >= prefix.size()
-                && inner.segments().subList(0, prefix.size()).equals(prefix);
+        return scope().covers(other.scope());
     }
 
     /** Equal for guards on the same paths. */

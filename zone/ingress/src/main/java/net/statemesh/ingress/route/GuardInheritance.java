@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.api.route.PathGuard;
 import net.statemesh.api.route.RequestMatch;
 import net.statemesh.api.route.RouteRules;
 
 /**
- * Decides which guards the routes of one host inherit. The address list, the users and the client CA each come from the
- * longest backend path that sets them, so a guard of one kind never displaces one of another. Pure.
+ * Decides which guards the routes of one host inherit. Pure.
  */
 final class GuardInheritance {
     private record Neighbor(HostPaths.Claimed route, BackendGuard guard) {}
@@ -51,7 +51,8 @@ final class GuardInheritance {
         // On the same path, the route's own guard comes first. The text decides the rest, so that all routers agree.
         List<BackendGuard> applicable = Stream.concat(Stream.of(own).filter(_ -> route.passesOnGuard()), others)
                 .distinct()
-                .sorted(Comparator.comparingInt(BackendGuard::specificity)
+                .sorted(Comparator.<BackendGuard>comparingInt(
+                                guard -> guard.scope().specificity())
                         .thenComparing(own::equals)
                         .reversed()
                         .thenComparing(guard -> guard.rules().toString()))
@@ -67,16 +68,9 @@ final class GuardInheritance {
 
     /** A refused guard may be of any kind, so it closes all that it covers. */
     private static RouteRules accumulate(BackendGuard guard, List<BackendGuard> mostSpecificFirst, RouteRules own) {
-        RouteRules sum = RouteRules.NONE;
-        for (BackendGuard outer : mostSpecificFirst) {
-            if (outer.covers(guard)) {
-                if (outer.isRefused()) {
-                    return RouteRules.NONE;
-                }
-                sum = sum.inheriting(outer.rules());
-            }
-        }
-        return sum.inheriting(own);
+        return mostSpecificFirst.stream().anyMatch(outer -> outer.isRefused() && outer.covers(guard))
+                ? RouteRules.NONE
+                : PathGuard.accumulate(guard.scope(), mostSpecificFirst, own);
     }
 
     /**

@@ -76,7 +76,7 @@ final class InheritedGuards {
         CanonicalPath path = null;
         for (int i = 0; i < variants.size(); i++) {
             Variant variant = variants.get(i);
-            if (variant.guard.specificity() == 0) {
+            if (!variant.guard.exact() && variant.guard.path().segments().isEmpty()) {
                 return variant.route;
             }
             if (!isPlain || variant.mayMatchPlain(bytes, from, to)) {

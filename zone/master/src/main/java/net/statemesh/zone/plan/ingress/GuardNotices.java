@@ -14,8 +14,8 @@ import net.statemesh.api.application.Application;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.ingress.BackendIds;
 import net.statemesh.api.ingress.IngressNames;
+import net.statemesh.api.route.PathScope;
 import net.statemesh.api.route.Precedence;
-import net.statemesh.api.route.RoutePath;
 import net.statemesh.api.route.RouteRules;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +39,11 @@ final class GuardNotices {
         }
 
         boolean covers(Route other) {
-            return !Collections.disjoint(backends, other.backends)
-                    && (exact
-                            ? other.exact && backendPath().equals(other.backendPath())
-                            : RoutePath.isWithin(other.backendPath(), backendPath()));
+            return !Collections.disjoint(backends, other.backends) && scope().covers(other.scope());
+        }
+
+        PathScope scope() {
+            return PathScope.of(backendPath(), exact);
         }
 
         boolean isGuarded() {
