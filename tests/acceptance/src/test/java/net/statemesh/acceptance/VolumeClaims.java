@@ -105,9 +105,10 @@ abstract class VolumeClaims extends ZoneSubject<Zone> {
         assertThat(zone.statemesh("volumes", "delete", "held", "--purge", "--yes")
                         .err())
                 .contains("The pod 'holder' uses the volume");
-        kubectl("delete", "pvc", "held");
+        assertThat(zone.kubectl("delete", "pvc", "held").err()).contains("is in use by pod/holder.");
         in("holder", "echo late >/data/word");
         kubectl("delete", "pod", "holder");
+        kubectl("delete", "pvc", "held");
         ok("volumes", "restore", "held");
         run("holder", 1, "held");
         assertThat(in("holder", "cat /data/word")).isEqualTo("late\n");

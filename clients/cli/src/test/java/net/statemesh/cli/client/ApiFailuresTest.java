@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import net.statemesh.api.dependents.InUse;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.output.ErrorPage;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,16 @@ class ApiFailuresTest {
                 {"kind":"Status","message":"SM-ZONE-007: host is taken.","code":422}""");
         assertThat(problem.code().code()).isEqualTo("SM-ZONE-007");
         assertThat(problem.sentence()).isEqualTo("host is taken.");
+    }
+
+    @Test
+    void denialByAPolicyOfTheZoneLosesItsPreamble() throws IOException {
+        StateMeshException problem = of(422, """
+                {"message":"buckets.statemesh.net \\"a\\" is forbidden: ValidatingAdmissionPolicy 'p' with binding 'p' denied request: SM-POLICY-001: The bucket 'a' is in use by application/web. To delete it, detach it.",
+                 "details":{"name":"a","kind":"buckets","causes":[{"message":"the same text"}]}}""");
+        assertThat(problem.code()).isEqualTo(InUse.REFUSED);
+        assertThat(problem.sentence()).isEqualTo("The bucket 'a' is in use by application/web.");
+        assertThat(problem.next()).containsExactly("to delete it, detach it");
     }
 
     @Test

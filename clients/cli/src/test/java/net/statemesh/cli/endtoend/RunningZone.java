@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.Labels;
+import net.statemesh.api.SystemNames;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.cli.client.ClientTls;
 import net.statemesh.identity.AlternativeNames;
@@ -35,6 +36,7 @@ import net.statemesh.kube.embedded.crud.AuthorStamp;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.zone.Master;
 import net.statemesh.zone.MasterConfig;
+import net.statemesh.zone.admission.AdmissionPolicies;
 import net.statemesh.zone.install.ZoneInstaller;
 
 /** The real API server and the real master in this process; only nodes, router and DNS are played. */
@@ -74,7 +76,8 @@ final class RunningZone implements AutoCloseable {
                                 folder.resolve("kubelet-client.key"),
                                 folder.resolve("ca.crt"),
                                 new NodeLabels(Labels.GIVEN_TO_NODES, Labels.SAID_ONCE_BY_NODES))
-                        .withServiceAddresses(Ipv4Range.of("10.64.192.0/18")),
+                        .withServiceAddresses(Ipv4Range.of("10.64.192.0/18"))
+                        .withPolicies(AdmissionPolicies.forEmbeddedServer()),
                 Audit.NONE,
                 Stream.of("serviceaccounts", "sources.statemesh.net")
                         .map(resource -> new AuthorStamp(resource, Annotations.AUTHOR, List.of(), List.of()))
@@ -95,7 +98,8 @@ final class RunningZone implements AutoCloseable {
                 .addToData("resolver", resolver.address())
                 .build();
         new ZoneInstaller(administrator).onOwnEngine().install(ZoneSettings.from(settings));
-        masterClient = client(kubeconfig);
+        masterClient = client(
+                kubeconfig("master", new Subject("statemesh:master", "system:masters", SystemNames.MASTERS_GROUP)));
         nodes = new PlayedNodes(client(kubeconfig));
         master = Master.start(masterClient, MasterConfig.oneOfSeveral("statemesh:master"));
         master.ready().get(60, TimeUnit.SECONDS);

@@ -29,9 +29,6 @@ public class RolloutErrors {
     public static final ErrorCode PRIORITY_NOT_ALLOWED = new ErrorCode("SM-ROLLOUT-015", ErrorKind.USER);
     public static final ErrorCode RELEASE_COMMAND_FAILED = new ErrorCode("SM-ROLLOUT-019", ErrorKind.PLATFORM);
     public static final ErrorCode TIMEOUT = new ErrorCode("SM-ROLLOUT-020", ErrorKind.TIMEOUT);
-    public static final ErrorCode LOSES_GUARD = new ErrorCode("SM-ROLLOUT-021", ErrorKind.USER);
-    public static final ErrorCode SPLITS_DATA = new ErrorCode("SM-ROLLOUT-022", ErrorKind.USER);
-    public static final ErrorCode REPLACES_VOLUME = new ErrorCode("SM-ROLLOUT-023", ErrorKind.USER);
 
     protected RolloutErrors() {}
 

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ChangeErrors;
 import net.statemesh.api.bucket.BucketSecret;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.region.FailoverProject;
 import net.statemesh.api.region.RegionNames;
-import net.statemesh.cli.application.RolloutErrors;
 import net.statemesh.cli.application.Statuses;
 
 /**
@@ -60,7 +60,7 @@ public final class FailoverCheck {
     private static void refuse(List<String> storage) {
         if (!storage.isEmpty()) {
             throw new StateMeshException(
-                    RolloutErrors.SPLITS_DATA,
+                    ChangeErrors.SPLITS_DATA,
                     "An application with failover cannot use storage that belongs to one zone, because each zone would"
                             + " have different data.",
                     storage.stream().map(store -> "it would use " + store).toList(),

@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.ChangeErrors;
+import net.statemesh.api.application.Consent;
 import net.statemesh.api.application.LostGuards;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.RolloutErrors;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 
-/** Refuses a change of an application that has a {@link Loss} which the user has not asked for. */
+/**
+ * Refuses a change of an application that has a {@link Loss} which the user has not asked for, before a deploy writes
+ * anything. The zone refuses it too, unless the write carries {@link Consent}.
+ */
 record LossCheck(Applications applications, String application, Set<Loss> accepted) {
     /** A mounted volume or file system, which is the object {@code name} of the API's {@code collection}. */
     private record Store(String kind, String collection, String name, String mountPath) {
@@ -30,6 +36,7 @@ record LossCheck(Applications applications, String application, Set<Loss> accept
             return "the " + kind + " '" + name + "' at " + mountPath;
         }
     }
+
     /** @param after may cost a request, and is asked only if the application has something to lose */
     void require(ApplicationSpec before, Supplier<ApplicationSpec> after) {
         if (!accepted.contains(Loss.GUARD)
@@ -39,6 +46,26 @@ record LossCheck(Applications applications, String application, Set<Loss> accept
         if (!accepted.contains(Loss.VOLUME) && !stores(before).isEmpty()) {
             requireData(before, after.get());
         }
+    }
+
+    /**
+     * Returns a copy of a write that the zone will accept. The zone cannot tell whether a store exists, so
+     * {@link #require} decides on replaced stores, and must have passed before anything but a dry run is sent.
+     *
+     * @param after the spec that the write asks for
+     */
+    ObjectNode withConsent(ObjectNode write, ApplicationSpec before, ApplicationSpec after) {
+        ObjectNode copy = write.deepCopy();
+        String once = UUID.randomUUID().toString();
+        if (accepted.contains(Loss.GUARD)
+                && !LostGuards.between(before.entrypoints(), after.entrypoints())
+                        .isEmpty()) {
+            copy.withObject("/metadata/annotations").put(Consent.REMOVE_GUARDS, once);
+        }
+        if (!onlyIn(before, after).isEmpty() && !onlyIn(after, before).isEmpty()) {
+            copy.withObject("/metadata/annotations").put(Consent.REPLACE_VOLUMES, once);
+        }
+        return copy;
     }
 
     /** The lines for the plan of a change that was accepted. */
@@ -54,7 +81,7 @@ record LossCheck(Applications applications, String application, Set<Loss> accept
     private void requireGuards(List<String> opened) {
         if (!opened.isEmpty()) {
             throw new StateMeshException(
-                    RolloutErrors.LOSES_GUARD,
+                    ChangeErrors.LOSES_GUARD,
                     "'" + application + "' was not changed, because it would lose a guard.",
                     opened.stream()
                             .map(path ->
@@ -75,7 +102,7 @@ record LossCheck(Applications applications, String application, Set<Loss> accept
                 .toList();
         if (!replacements.isEmpty()) {
             throw new StateMeshException(
-                    RolloutErrors.REPLACES_VOLUME,
+                    ChangeErrors.REPLACES_VOLUME,
                     "'" + application + "' was not changed, because it would start without its data.",
                     replacements,
                     List.of(

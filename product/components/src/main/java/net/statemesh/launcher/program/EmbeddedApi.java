@@ -33,6 +33,7 @@ import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.machine.Ipv4Range;
 import net.statemesh.node.network.ZoneRanges;
 import net.statemesh.node.pod.PodSupport;
+import net.statemesh.zone.admission.AdmissionPolicies;
 import net.statemesh.zone.exact.ServerSideApply;
 import net.statemesh.zone.install.PublicAuthority;
 import net.statemesh.zone.install.ZoneInstaller;
@@ -92,6 +93,7 @@ final class EmbeddedApi {
                 .withServiceAddresses(ZoneRanges.ofServices(Ipv4Range.of(host)))
                 .withPodAccess(new PodAccess(host, authority, ZoneRanges.ofPods(Ipv4Range.of(host))))
                 .withPodCheck(PodSupport::problems)
+                .withPolicies(AdmissionPolicies.forEmbeddedServer())
                 .withExemptions(new Exemptions(List.of(INSTALLER), List.of(SystemNames.NAMESPACE)));
         // Scaling and stopping create no release, so they do not change the author.
         AuthorStamp authors = new AuthorStamp(

@@ -97,7 +97,7 @@ class ProjectTrustPolicyTest implements IsolatedScenario {
         admin.resource(objects.readerBinding().orElseThrow()).create();
     }
 
-    private static KubernetesClient as(KubernetesClient admin, String user, String group) {
+    static KubernetesClient as(KubernetesClient admin, String user, String group) {
         return new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(admin.getConfiguration())
                         .withImpersonateUsername(user)

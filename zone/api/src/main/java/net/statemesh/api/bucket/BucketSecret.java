@@ -52,7 +52,12 @@ public final class BucketSecret {
 
     /** Whether an environment variable takes its value from the Secret of an access key. */
     public static boolean isSourceOf(EnvVariable variable) {
-        return variable.secret() != null && variable.secret().name().matches("bucket\\.[^.]+\\.[^.]+");
+        return variable.secret() != null && isName(variable.secret().name());
+    }
+
+    /** Whether a Secret has the name of an access key's Secret. */
+    public static boolean isName(String secret) {
+        return secret.matches("bucket\\.[^.]+\\.[^.]+");
     }
 
     /** Whether any container of an application reads a variable from the Secret of an access key. */

@@ -4,6 +4,7 @@ package net.statemesh.api.dependents;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 
 /** An object of a project that uses another one. It prints as kubectl names it, such as {@code application/web}. */
@@ -12,22 +13,36 @@ public record Dependent(Kind kind, String name) {
 
     /** The kinds of objects that {@link Dependents} reads. */
     public enum Kind {
-        APPLICATION("/apis/" + ApiGroup.API_VERSION),
-        DEPLOYMENT("/apis/apps/v1"),
-        STATEFUL_SET("/apis/apps/v1"),
-        DAEMON_SET("/apis/apps/v1"),
-        CRON_JOB("/apis/batch/v1"),
-        POD("/api/v1"),
-        FILE_SYSTEM("/apis/" + ApiGroup.API_VERSION),
-        BUCKET("/apis/" + ApiGroup.API_VERSION),
-        PERSISTENT_VOLUME_CLAIM("/api/v1"),
-        SECRET("/api/v1"),
-        DATABASE("/apis/" + ApiGroup.API_VERSION);
+        APPLICATION(ApiGroup.API_VERSION),
+        DEPLOYMENT("apps/v1"),
+        STATEFUL_SET("apps/v1"),
+        DAEMON_SET("apps/v1"),
+        CRON_JOB("batch/v1"),
+        JOB("batch/v1"),
+        POD("v1"),
+        VIRTUAL_MACHINE(ApiGroup.API_VERSION),
+        FILE_SYSTEM(ApiGroup.API_VERSION),
+        BUCKET(ApiGroup.API_VERSION),
+        PERSISTENT_VOLUME_CLAIM("v1"),
+        VOLUME(ApiGroup.API_VERSION),
+        SECRET("v1"),
+        DATABASE(ApiGroup.API_VERSION);
 
-        private final String group;
+        private final String apiVersion;
 
-        Kind(String group) {
-            this.group = group;
+        Kind(String apiVersion) {
+            this.apiVersion = apiVersion;
+        }
+
+        public String apiVersion() {
+            return apiVersion;
+        }
+
+        /** Returns the value of an object's {@code kind}, such as {@code StatefulSet}. */
+        public String typeName() {
+            return Stream.of(name().split("_"))
+                    .map(part -> part.charAt(0) + part.substring(1).toLowerCase(Locale.ROOT))
+                    .collect(Collectors.joining());
         }
 
         public String word() {
@@ -36,7 +51,8 @@ public record Dependent(Kind kind, String name) {
 
         /** Returns the API path of a project's objects. The name must be safe in a URL. */
         public String path(String project) {
-            return group + "/namespaces/" + project + "/" + word() + "s";
+            return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion + "/namespaces/" + project + "/"
+                    + word() + "s";
         }
     }
 

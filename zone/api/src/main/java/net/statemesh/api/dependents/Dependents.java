@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -70,6 +71,18 @@ public final class Dependents {
         return matching(kind, workload -> References.claims(kind, workload).anyMatch(claim::equals));
     }
 
+    /** Returns {@link #ofVolume} for every claim that a workload names, and reads each workload once. */
+    Map<String, List<Dependent>> byVolume() {
+        Map<String, List<Dependent>> users = new TreeMap<>();
+        for (Kind kind : WORKLOADS) {
+            candidates(kind)
+                    .forEach(workload -> References.claims(kind, workload)
+                            .forEach(claim -> users.computeIfAbsent(claim, _ -> new ArrayList<>())
+                                    .add(new Dependent(kind, References.name(workload)))));
+        }
+        return users;
+    }
+
     public List<Dependent> ofFileSystem(String name) {
         return workloads(kind -> mounting(name, kind));
     }
@@ -78,7 +91,16 @@ public final class Dependents {
         Predicate<String> isKey = secret -> secret.startsWith(BucketSecret.prefix(bucket));
         return concat(
                 concat(fileSystemsIn(bucket), matching(Kind.DATABASE, database -> needsBucket(database, bucket))),
-                readers(isKey));
+                concat(claimsBackedUpTo(bucket), readers(isKey)));
+    }
+
+    private List<Dependent> claimsBackedUpTo(String bucket) {
+        return candidates(Kind.VOLUME)
+                .filter(volume -> volume.at("/status/deletedAt").asText().isEmpty()
+                        && isIn(volume.at("/spec/backup/url"), bucket))
+                .map(volume -> new Dependent(
+                        Kind.PERSISTENT_VOLUME_CLAIM, volume.at("/status/claim").asText()))
+                .toList();
     }
 
     /** Returns the workloads that read the connection Secret. */
@@ -91,11 +113,11 @@ public final class Dependents {
         JsonNode backups = database.at("/spec/backups");
         boolean archives = backups.path("enabled").asBoolean(true)
                 && (backups.hasNonNull("bucket")
-                        ? isIn(backups, bucket)
+                        ? isIn(backups.at("/bucket/url"), bucket)
                         : database.at("/status/backups/archive").asText().equals(bucket));
         JsonNode restore = database.at("/spec/restore");
         String source = restore.path("database").asText();
-        boolean isSource = isIn(restore, bucket)
+        boolean isSource = isIn(restore.at("/bucket/url"), bucket)
                 || (!source.isEmpty()
                         && (source.equals(bucket)
                                 || find(Kind.BUCKET, bucket)
@@ -107,8 +129,8 @@ public final class Dependents {
                 || (isSource && !database.at("/status/server/initialized").asBoolean());
     }
 
-    private boolean isIn(JsonNode settings, String bucket) {
-        return folder(settings.at("/bucket/url").asText())
+    private boolean isIn(JsonNode url, String bucket) {
+        return folder(url.asText())
                 .filter(folder -> folder.isInProject() && folder.bucket().equals(bucket))
                 .isPresent();
     }
@@ -250,18 +272,22 @@ public final class Dependents {
     }
 
     private List<Dependent> matching(Kind kind, Predicate<JsonNode> uses) {
-        return all(kind).stream()
-                .filter(object -> kind != Kind.POD || !References.hasEnded(object))
+        return candidates(kind)
                 .filter(uses)
-                .sorted(Comparator.comparing(References::name))
                 .flatMap(object -> kind == Kind.POD && hidesReplicas
                         ? podOrApplication(object)
                         : Stream.of(new Dependent(kind, References.name(object))))
                 .toList();
     }
 
+    private Stream<JsonNode> candidates(Kind kind) {
+        return all(kind).stream()
+                .filter(object -> kind != Kind.POD || !References.hasEnded(object))
+                .sorted(Comparator.comparing(References::name));
+    }
+
     private Stream<Dependent> podOrApplication(JsonNode pod) {
-        if (pod.path("metadata").hasNonNull("deletionTimestamp")) {
+        if (References.isDeleted(pod)) {
             return Stream.empty();
         }
         String application = References.applicationOf(pod);
@@ -270,14 +296,14 @@ public final class Dependents {
                 : matching(Kind.APPLICATION, each -> References.name(each).equals(application)).stream();
     }
 
-    private JsonNode find(Kind kind, String name) {
+    JsonNode find(Kind kind, String name) {
         return all(kind).stream()
                 .filter(object -> References.name(object).equals(name))
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }
 
-    private List<JsonNode> all(Kind kind) {
+    List<JsonNode> all(Kind kind) {
         return read.computeIfAbsent(kind, source);
     }
 

@@ -36,6 +36,10 @@ final class References {
                         + volume.path("name").asText());
     }
 
+    static boolean isDeleted(JsonNode object) {
+        return object.path("metadata").hasNonNull("deletionTimestamp");
+    }
+
     static boolean hasEnded(JsonNode pod) {
         return List.of("Succeeded", "Failed").contains(pod.at("/status/phase").asText());
     }

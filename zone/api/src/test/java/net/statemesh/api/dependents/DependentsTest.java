@@ -12,6 +12,9 @@ import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.statemesh.api.dependents.Dependent.Kind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,6 +111,46 @@ class DependentsTest {
 
         assertThat(dependents().withoutReplicas().ofVolume("data"))
                 .hasToString("[application/current, application/changed, pod/import]");
+    }
+
+    @Test
+    void recordNamesWhatACustomerWouldDelete() throws IOException {
+        String owner = "'ownerReferences': [{'controller': true, 'apiVersion': '%s', 'kind': '%s', 'name': '%s'}]";
+        add(Kind.APPLICATION, "changed", "'spec': {}");
+        addPod("a", "'labels': {'statemesh.net/application': 'changed'}");
+        addPod("b", "'labels': {'statemesh.net/application': 'deleted'}");
+        addPod("c", "'labels': {'pod-template-hash': '5f'}, " + owner.formatted("apps/v1", "ReplicaSet", "my-web-5f"));
+        addPod("d", owner.formatted("batch/v1", "Job", "import"));
+        addPod("e", owner.formatted("example.test/v1", "Job", "foreign"));
+        addPod("f", "'deletionTimestamp': '2026-01-01T00:00:00Z'");
+
+        assertThat(InUse.describe(dependents(), Set.of()))
+                .isEqualTo("persistentvolumeclaim/data: application/changed, deployment/my-web, job/import, pod/e\n");
+    }
+
+    @Test
+    void recordIsBounded() throws IOException {
+        for (int i = 0; i <= InUse.MAX_USERS; i++) {
+            addPod("user-" + i, "'labels': {}");
+        }
+        String volumes = IntStream.range(0, 10_000)
+                .mapToObj("{'name': 'volume-%d'}"::formatted)
+                .collect(Collectors.joining(", "));
+        add(Kind.APPLICATION, "many", "'spec': {'volumes': [" + volumes + "]}");
+
+        assertThat(InUse.describe(dependents(), Set.of()))
+                .contains(", and 1 more\n")
+                .endsWith(": application/many\n")
+                .hasSizeBetween(InUse.MAX_CHARS - 100, InUse.MAX_CHARS);
+    }
+
+    @Test
+    void backupsOfADeletedVolumeDoNotHoldTheirBucket() throws IOException {
+        String backup = "'spec': {'backup': {'url': 'https://s3.test/shelf/a'}}, ";
+        add(Kind.VOLUME, "pvc-1", backup + "'status': {'claim': 'rows'}");
+        add(Kind.VOLUME, "pvc-2", backup + "'status': {'claim': 'old', 'deletedAt': '2026-01-01T00:00:00Z'}");
+
+        assertThat(dependents().ofBucket("shelf")).hasToString("[persistentvolumeclaim/rows]");
     }
 
     private void addPod(String name, String metadata) throws IOException {

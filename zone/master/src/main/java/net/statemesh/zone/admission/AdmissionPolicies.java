@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.admission;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicy;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.ZoneSettings;
@@ -23,8 +25,8 @@ public final class AdmissionPolicies {
     }
 
     /**
-     * These match only requests of the master and writes to Applications and VirtualMachines, so they do not affect the
-     * cluster's other users.
+     * These match only requests of the master, writes to the zone's own kinds, and deletions of claims in projects, so
+     * they do not affect the cluster's other users.
      */
     public static List<HasMetadata> forExistingCluster() {
         return withCommon(MasterPolicies.pods(true), AuthorPolicies.checking()).toList();
@@ -50,6 +52,26 @@ public final class AdmissionPolicies {
                 .toList();
     }
 
+    /** Returns the policies that protect data, without bindings. The embedded API server confines callers by itself. */
+    public static List<JsonNode> forEmbeddedServer() {
+        KubernetesSerialization json = new KubernetesSerialization();
+        return protectingData()
+                .map(policy -> json.convertValue(policy.build().getFirst(), JsonNode.class))
+                .toList();
+    }
+
+    private static Stream<PolicyBuilder> protectingData() {
+        return Stream.concat(
+                InUsePolicies.all(),
+                Stream.of(
+                        ManagedBucketPolicies.settings(),
+                        ManagedBucketPolicies.serviceKeys(),
+                        SnapshotNamesPolicy.policy(),
+                        GuardPolicy.policy(),
+                        ApplicationStoragePolicies.replacements(),
+                        ApplicationStoragePolicies.failover()));
+    }
+
     /** These come first, so that an upgrade does not require a value before a policy sets it. */
     private static Stream<HasMetadata> mutating(ZoneSettings zone) {
         return Stream.of(
@@ -63,7 +85,7 @@ public final class AdmissionPolicies {
     /** Appends the policies of every cluster. The last one must stay last, because {@link Enforcement} probes it. */
     private static Stream<HasMetadata> withCommon(PolicyBuilder... specific) {
         return Stream.concat(
-                        Stream.of(specific),
+                        Stream.concat(Stream.of(specific), protectingData()),
                         Stream.of(
                                 MasterPolicies.namespaces(),
                                 MasterPolicies.objects(),

@@ -19,10 +19,7 @@ public final class ApiObjectPolicy {
     static PolicyBuilder policy() {
         return new PolicyBuilder("statemesh-api-objects-quota")
                 .onNamespacedObjects(LABEL, PolicyBuilder.CREATE, PolicyBuilder.UPDATE)
-                .let("isZone", """
-                        'system:masters' in request.userInfo.groups || request.userInfo.username.matches(
-                          '^(statemesh:|system:(node:|kube-|serviceaccount:(kube-system|statemesh-system):))')
-                        """)
+                .let("isZone", "'system:masters' in request.userInfo.groups || " + Cel.IS_COMPONENT)
                 .let(
                         "multiplies",
                         "oldObject == null && request.resource.resource in ['pods', 'jobs', 'runs'] && "

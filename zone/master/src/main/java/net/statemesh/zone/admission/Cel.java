@@ -12,6 +12,10 @@ final class Cel {
             + "' in request.userInfo.groups || request.userInfo.username == 'system:serviceaccount:"
             + SystemNames.NAMESPACE + ":statemesh-master')";
 
+    /** The zone's components, and the controllers of Kubernetes such as the garbage collector. */
+    static final String IS_COMPONENT = "request.userInfo.username.matches("
+            + "'^(statemesh:|system:(node:|kube-|serviceaccount:(kube-system|statemesh-system):))')";
+
     static final String IS_NODE = "'system:nodes' in request.userInfo.groups";
 
     private Cel() {}
@@ -34,6 +38,11 @@ final class Cel {
         return metadata(object, "annotations", key);
     }
 
+    /** Whether an update gives an annotation a new value. */
+    static String isRenewed(String key) {
+        return "(!(%s in ['', %s]))".formatted(annotation("object", key), annotation("oldObject", key));
+    }
+
     private static String metadata(String object, String map, String key) {
         return "(%1$s == null ? '' : %1$s.metadata.?%2$s[?%3$s].orValue(''))".formatted(object, map, string(key));
     }
@@ -43,6 +52,11 @@ final class Cel {
         return """
                 (object.%1$s.orValue({}).filter(k, object.%1$s[?k] != oldObject.%1$s[?k])
                   + oldObject.%1$s.orValue({}).filter(k, !object.%1$s[?k].hasValue()))""".formatted(map);
+    }
+
+    /** Returns a list in the spec of an object, which is empty if the object or the list is absent. */
+    static String specList(String object, String field) {
+        return "(%1$s == null ? [] : %1$s.?spec.?%2$s.orValue([]))".formatted(object, field);
     }
 
     static String containers(String podSpec) {

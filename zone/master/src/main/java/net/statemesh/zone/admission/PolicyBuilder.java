@@ -4,12 +4,16 @@ package net.statemesh.zone.admission;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ParamRef;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ParamRefBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBindingBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicyBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingAdmissionPolicySpecBuilder;
 import java.util.List;
 import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
+import net.statemesh.api.dependents.Dependent;
+import net.statemesh.api.error.ErrorCode;
 
 /**
  * Builds a ValidatingAdmissionPolicy and its binding. The policy denies a request if an expression is false or fails.
@@ -18,6 +22,11 @@ final class PolicyBuilder {
     static final String CREATE = "CREATE";
     static final String UPDATE = "UPDATE";
     static final String DELETE = "DELETE";
+
+    private static final ParamRef EVERY_PARAMETER = new ParamRefBuilder()
+            .withSelector(new LabelSelector())
+            .withParameterNotFoundAction("Allow")
+            .build();
 
     private final String name;
     private final ValidatingAdmissionPolicySpecBuilder spec =
@@ -54,7 +63,7 @@ final class PolicyBuilder {
         return inNamespacesWith(Labels.PROJECT);
     }
 
-    private PolicyBuilder inNamespacesWith(String label) {
+    PolicyBuilder inNamespacesWith(String label) {
         spec.editOrNewMatchConstraints().withNamespaceSelector(having(label)).endMatchConstraints();
         return this;
     }
@@ -66,6 +75,21 @@ final class PolicyBuilder {
                 .withOperator("Exists")
                 .endMatchExpression()
                 .build();
+    }
+
+    /** Evaluates the policy with each object of this kind in the request's namespace as {@code params}. */
+    PolicyBuilder forEach(Dependent.Kind kind) {
+        spec.withNewParamKind(kind.apiVersion(), kind.typeName());
+        return this;
+    }
+
+    /**
+     * Admits requests while the policy cannot be evaluated. For up to 30 s after its start, Kubernetes does not know a
+     * custom resource as a parameter kind, and would deny everything that the resource rules match.
+     */
+    PolicyBuilder failingOpen() {
+        spec.withFailurePolicy("Ignore");
+        return this;
     }
 
     PolicyBuilder when(String condition, String expression) {
@@ -88,6 +112,11 @@ final class PolicyBuilder {
         return this;
     }
 
+    /** Denies with a message that the API client turns into an error with this code, a sentence and a next step. */
+    PolicyBuilder require(String expression, ErrorCode code, String sentence, String step) {
+        return require(expression, code.code() + ": " + sentence + ". To " + step + ".");
+    }
+
     /** Requires that a list of strings is empty. In the message, {@code ${found}} stands for its elements. */
     PolicyBuilder forbid(String variable, String list, String message) {
         return let(variable, list)
@@ -106,6 +135,7 @@ final class PolicyBuilder {
                         .withMetadata(ObjectMetadata.named(name))
                         .withNewSpec()
                         .withPolicyName(name)
+                        .withParamRef(spec.hasParamKind() ? EVERY_PARAMETER : null)
                         .withValidationActions("Deny")
                         .endSpec()
                         .build());

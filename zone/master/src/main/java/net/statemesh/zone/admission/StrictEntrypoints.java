@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.crd.Definitions;
 
@@ -42,23 +43,40 @@ public final class StrictEntrypoints {
 
     static PolicyBuilder policy() {
         PolicyBuilder policy = new PolicyBuilder(POLICY).on(ApiGroup.GROUP, RESOURCES, CREATE, UPDATE);
+        knownFields()
+                .forEach((path, known) -> policy.forbid(
+                        "unknown" + path.replace('.', '_'),
+                        unknownFields(path, known),
+                        "unknown field \"${found}\" in spec.entrypoints[]" + path + "; use one of "
+                                + String.join(", ", known)));
+        return policy;
+    }
+
+    /** Returns an expression that is true if this policy denies the request. */
+    static String denies() {
+        return knownFields().entrySet().stream()
+                .map(fields -> "size(" + unknownFields(fields.getKey(), fields.getValue()) + ") > 0")
+                .collect(Collectors.joining(" || "));
+    }
+
+    private static String unknownFields(String path, Set<String> known) {
+        return """
+                object.spec.?entrypoints.orValue([])
+                  .map(e, optional.of(dyn(e))%s.orValue({}).filter(k, !(k in %s)))
+                  .filter(keys, size(keys) > 0).map(keys, keys.join(', '))
+                """.formatted(path.replace(".", ".?"), Cel.list(known));
+    }
+
+    private static Map<String, Set<String>> knownFields() {
         CustomResourceDefinition definition = Definitions.all().stream()
                 .filter(StrictEntrypoints::hasEntrypoints)
                 .findFirst()
                 .orElseThrow();
-        objectsInEntrypoint(definition).forEach((path, schema) -> {
-            Set<String> known = new TreeSet<>(schema.getProperties().keySet());
-            policy.forbid(
-                    "unknown" + path.replace('.', '_'),
-                    """
-                    object.spec.?entrypoints.orValue([])
-                      .map(e, optional.of(dyn(e))%s.orValue({}).filter(k, !(k in %s)))
-                      .filter(keys, size(keys) > 0).map(keys, keys.join(', '))
-                    """.formatted(path.replace(".", ".?"), Cel.list(known)),
-                    "unknown field \"${found}\" in spec.entrypoints[]" + path + "; use one of "
-                            + String.join(", ", known));
-        });
-        return policy;
+        Map<String, Set<String>> known = new TreeMap<>();
+        objectsInEntrypoint(definition)
+                .forEach((path, schema) ->
+                        known.put(path, new TreeSet<>(schema.getProperties().keySet())));
+        return known;
     }
 
     private static boolean hasEntrypoints(CustomResourceDefinition definition) {

@@ -33,9 +33,10 @@ public record ZoneDependents(KubernetesClient client, ZoneCache cache, String pr
             case FILE_SYSTEM -> cached(cache.fileSystems());
             case BUCKET -> cached(cache.buckets());
             case DATABASE -> cached(cache.databases());
-            case SECRET -> listed(kind);
+            case VIRTUAL_MACHINE -> cached(cache.machines());
+            case SECRET, VOLUME -> listed(kind);
             // On an existing cluster, the master may not list these, and the owners of projects cannot create them.
-            case DEPLOYMENT, STATEFUL_SET, DAEMON_SET, CRON_JOB, PERSISTENT_VOLUME_CLAIM ->
+            case DEPLOYMENT, STATEFUL_SET, DAEMON_SET, CRON_JOB, JOB, PERSISTENT_VOLUME_CLAIM ->
                 cache.runsWorkloads() ? listed(kind) : List.of();
         });
     }

@@ -28,6 +28,7 @@ import net.statemesh.api.files.FileSystem;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.run.Run;
 import net.statemesh.daemon.Retry;
+import net.statemesh.zone.admission.InUsePolicies;
 import net.statemesh.zone.exact.ExactFinalizers;
 import net.statemesh.zone.install.Change.Action;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,12 @@ import org.jspecify.annotations.Nullable;
 public final class ZoneUninstaller {
     /** A running master can write a file system's status while its finalizer is being removed. */
     private static final int MAX_FINALIZER_ATTEMPTS = 5;
+
+    /** The API server enforces a deleted policy for a moment longer. */
+    private static final Retry UNTIL_POLICIES_ARE_LIFTED = new Retry(
+            30,
+            _ -> Duration.ofSeconds(1),
+            failure -> String.valueOf(failure.getMessage()).contains(InUsePolicies.PREFIX));
 
     private final KubernetesClient administrator;
     private final Duration patience;
@@ -90,8 +97,8 @@ public final class ZoneUninstaller {
     }
 
     /**
-     * Removes file systems, volumes and projects, then the installed objects in reverse order. The namespace with the
-     * inventory goes last, so that an interrupted call can be repeated.
+     * Removes the protection of stores, then file systems, volumes and projects, and then the installed objects in
+     * reverse order. The namespace with the inventory goes last, so that an interrupted call can be repeated.
      *
      * @param removed receives each deleted object, except file systems
      * @return the objects of the first step that timed out, or empty; deleting a project needs a running master
@@ -101,8 +108,15 @@ public final class ZoneUninstaller {
         List<ObjectName> projects = isInstalled(Project.class)
                 ? projects().stream().map(ObjectName::of).toList()
                 : List.of();
-        removeFileSystems();
-        List<String> left = removeVolumes(removed);
+        remove(
+                installed.stream()
+                        .filter(name -> name.name().startsWith(InUsePolicies.PREFIX))
+                        .toList(),
+                removed);
+        List<String> left = UNTIL_POLICIES_ARE_LIFTED.call(() -> {
+            removeFileSystems();
+            return removeVolumes(removed);
+        });
         if (left.isEmpty()) {
             left = remove(projects, removed);
         }
