@@ -41,6 +41,7 @@ import net.statemesh.zone.health.HealthController;
 import net.statemesh.zone.ingress.GatewayController;
 import net.statemesh.zone.ingress.IngressController;
 import net.statemesh.zone.install.PublicAuthority;
+import net.statemesh.zone.inuse.InUseController;
 import net.statemesh.zone.member.MemberController;
 import net.statemesh.zone.node.CordonEvents;
 import net.statemesh.zone.node.NodeController;
@@ -174,6 +175,7 @@ final class Controllers implements AutoCloseable {
                 new DatabaseController(guarded, cache, config.images(), events, retention, config.identity(), clock));
         parts.keep(new DomainController(guarded, cache, view.settings(), clock));
         parts.keep(new FileSystemController(guarded, cache, config.images(), retention));
+        parts.keep(new InUseController(guarded, view.workloads()));
         PublicAuthority authority = new PublicAuthority(guarded);
         parts.keep(Daemon.start("public-ca", Set.of(KubernetesClientException.class), () -> {
             // A rehearsal has no settings.

@@ -24,6 +24,7 @@ import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketStatus;
+import net.statemesh.api.bucket.ManagedBuckets;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.deleted.StoreKind;
 import net.statemesh.api.dependents.Dependents;
@@ -206,6 +207,7 @@ public final class BucketController implements AutoCloseable {
         }
         Dependents dependents = project.read();
         List<Bucket> served = admitted.stream()
+                .map(ManagedBuckets::confined)
                 .map(bucket -> writer.holds().apply(client, bucket, dependents))
                 .toList();
         List<Bucket> inZone = having(served, BucketStatus.Backend.ZONE);

@@ -64,6 +64,7 @@ public final class Roles {
                 rule(ApiGroup.GROUP, "runs/status", "update"),
                 rule(ApiGroup.GROUP, "virtualmachines", "list", "watch", "patch", "delete"),
                 rule(ApiGroup.GROUP, "virtualmachines/status", "update"),
+                rule(ApiGroup.GROUP, List.of("volumes"), FOLLOW),
                 rule(ApiGroup.GROUP, "buckets", "list", "watch", "create", "patch", "delete"),
                 rule(ApiGroup.GROUP, "buckets/status", "update"),
                 rule(ApiGroup.GROUP, "databases", "list", "watch", "create", "patch", "delete"),
