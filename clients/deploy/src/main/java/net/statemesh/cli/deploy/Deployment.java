@@ -304,14 +304,24 @@ final class Deployment {
             return FirstWrite.create(
                     applications.api(), ApiPaths.applications(applications.project()), ready.manifest());
         }
-        JsonNode applied = applications.api().apply(path, ready.manifest(), dryRun);
+        JsonNode applied = applications.api().apply(path, withConsent(ready, ready.manifest()), dryRun);
         if (dryRun || !ready.whole()) {
             return applied;
         }
         ObjectNode rest = AppliedFields.difference(normalSpec(applied), normalSpec(ready.manifest()));
         return rest.isEmpty()
                 ? applied
-                : applications.api().mergePatch(path, Json.object().set("spec", rest));
+                : applications
+                        .api()
+                        .mergePatch(path, withConsent(ready, Json.object().set("spec", rest)));
+    }
+
+    private ObjectNode withConsent(Ready ready, ObjectNode write) {
+        return ready.before()
+                .map(before -> losses(ready.name())
+                        .withConsent(
+                                write, Statuses.bind(before, ApplicationSpec.class), Statuses.spec(ready.manifest())))
+                .orElse(write);
     }
 
     /** Only the API server knows what a manifest removes, so the plan is read from its response. */
