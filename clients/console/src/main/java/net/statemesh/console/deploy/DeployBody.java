@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,7 @@ import net.statemesh.cli.deploy.DeployRequest;
 import net.statemesh.cli.deploy.DeployResult;
 import net.statemesh.cli.deploy.Deployer;
 import net.statemesh.cli.deploy.FileSettings;
+import net.statemesh.cli.deploy.Loss;
 import net.statemesh.cli.deploy.Upload;
 import net.statemesh.cli.source.git.GitAddress;
 import net.statemesh.cli.template.TemplateCatalog;
@@ -36,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 final class DeployBody {
     private static final int MAX_COMPOSE_BYTES = 128 << 10;
     private static final String COMPOSE_FILE = "compose.yaml";
-    private static final List<String> OF_COMPOSE = List.of("compose", "name", "files", "variables", "onlyNew");
+    private static final List<String> OF_COMPOSE =
+            List.of("compose", "name", "files", "variables", "onlyNew", "removeGuards", "replaceVolumes");
     private static final List<String> OF_APPLICATION = List.of(
             "name",
             "image",
@@ -55,6 +58,8 @@ final class DeployBody {
             "secretEnv",
             "unsetEnv",
             "volumes",
+            "removeGuards",
+            "replaceVolumes",
             "onlyNew");
     private static final List<String> OF_VOLUME = List.of("name", "path", "size", "storageClass");
 
@@ -80,12 +85,23 @@ final class DeployBody {
         boolean isCompose = body.has("compose");
         RequestFields fields = new RequestFields(body, "", isCompose ? OF_COMPOSE : OF_APPLICATION);
         DeployOptions options =
-                new DeployOptions(fields.flag("onlyNew"), true, DeployOptions.DEFAULT.timeout(), Set.of());
+                new DeployOptions(fields.flag("onlyNew"), true, DeployOptions.DEFAULT.timeout(), accepted(fields));
         if (!isCompose) {
             return application(body, fields, options);
         }
         DeployRequest request = compose(fields).with(options);
         return (_, _) -> request;
+    }
+
+    private static Set<Loss> accepted(RequestFields fields) {
+        Set<Loss> accepted = EnumSet.noneOf(Loss.class);
+        if (fields.flag("removeGuards")) {
+            accepted.add(Loss.GUARD);
+        }
+        if (fields.flag("replaceVolumes")) {
+            accepted.add(Loss.VOLUME);
+        }
+        return accepted;
     }
 
     private static Order template(RequestFields fields) {
