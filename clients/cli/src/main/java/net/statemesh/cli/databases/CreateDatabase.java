@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
+import net.statemesh.cli.store.ProjectDatabases;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import net.statemesh.api.database.DatabaseEngine;

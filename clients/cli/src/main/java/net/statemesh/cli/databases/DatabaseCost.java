@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
+import net.statemesh.cli.store.ProjectDatabases;
 import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.application.ApplicationSpec;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
+import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.ProjectDatabases;
+import net.statemesh.cli.store.DatabaseView;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,7 +39,7 @@ final class DatabaseInfo extends DatabaseVerb {
         facts.say("Public", Objects.toString(status.publicEndpoint(), spec.publicAccess() ? "pending" : "no"));
         facts.say("Secret", DatabaseSecret.name(name));
         facts.say("Resources", spec.cpu() + " CPU, " + spec.memory() + " memory");
-        facts.say("Volume", spec.size() + (status.usedBytes() == null ? "" : ", " + database.used() + " used"));
+        facts.say("Volume", spec.size() + (status.usedBytes() == null ? "" : ", " + used(database) + " used"));
         Optional.ofNullable(status.restoredTo()).ifPresent(time -> facts.say("Restored to", time));
         describeBackups(facts, database);
         List<Dependent> users = ProjectDependents.visible(databases.api(), databases.project())
@@ -63,5 +66,10 @@ final class DatabaseInfo extends DatabaseVerb {
         facts.say(
                 "Verified",
                 database.backups().map(DatabaseStatus.Backups::verifiedAt).orElse("not yet"));
+    }
+
+    static String used(DatabaseView database) {
+        Long bytes = database.status().usedBytes();
+        return bytes == null ? "-" : Sizes.binary(bytes);
     }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
+import net.statemesh.cli.store.ProjectDatabases;
+import net.statemesh.cli.store.DatabaseView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +26,7 @@ final class ListDatabases extends ProjectVerb {
                 Column.of("NAME", DatabaseView::name),
                 Column.of("ENGINE", DatabaseView::engine),
                 Column.of("PHASE", DatabaseView::phase),
-                Column.of("USED", DatabaseView::used),
+                Column.of("USED", DatabaseInfo::used),
                 Column.of("SIZE", database -> database.spec().size().toString()),
                 Column.of("ACCESS", database -> database.spec().publicAccess() ? "public" : "private"),
                 Column.of("AGE", database -> Ages.ofObject(database.document(), now)),

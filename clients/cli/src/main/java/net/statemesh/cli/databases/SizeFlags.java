@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
-import net.statemesh.cli.volumes.TypedSize;
+import net.statemesh.cli.store.TypedSize;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

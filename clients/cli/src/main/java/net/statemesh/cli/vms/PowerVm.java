@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
+import net.statemesh.cli.store.ProjectVms;
 import java.time.Instant;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.Session;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
+import net.statemesh.cli.store.KeptDisks;
+import net.statemesh.cli.store.ProjectVms;
 import java.util.List;
 import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmSpec;

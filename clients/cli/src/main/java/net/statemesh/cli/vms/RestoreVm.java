@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
+import net.statemesh.cli.store.KeptDisks;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +16,7 @@ import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.volumes.VolumeSnapshots;
-import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.cli.store.VolumeView;
 import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmSpec;
-import net.statemesh.cli.volumes.TypedSize;
+import net.statemesh.cli.store.TypedSize;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

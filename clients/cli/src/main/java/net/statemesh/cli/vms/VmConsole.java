@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.cli.volumes.VolumeSnapshots;
-import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.cli.store.VolumeView;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 

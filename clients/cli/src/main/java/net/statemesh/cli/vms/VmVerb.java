@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
+import net.statemesh.cli.store.ProjectVms;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.ProjectOption;

@@ -3,6 +3,8 @@ package net.statemesh.cli.vms;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import net.statemesh.cli.store.VolumeErrors;
+import net.statemesh.cli.store.StoredCredentials;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
@@ -172,6 +176,6 @@ final class BackUpVolume extends VolumeVerb {
                         progress.path("doneBytes").asLong(),
                         progress.path("totalBytes").asLong(),
                         ""))
-                .or(() -> volume.restoreStep());
+                .or(() -> TransferWatch.Step.ofRestore(volume));
     }
 }

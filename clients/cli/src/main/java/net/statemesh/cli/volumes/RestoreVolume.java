@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import net.statemesh.cli.store.VolumeErrors;
+import net.statemesh.cli.store.StoredCredentials;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -304,7 +308,7 @@ final class RestoreVolume extends VolumeVerb {
                 .await(
                         claim,
                         "restored",
-                        VolumeView::restoreStep,
+                        TransferWatch.Step::ofRestore,
                         volume -> volume.text("/source").isEmpty()
                                 || !volume.text("/deletedAt").isEmpty());
         if (!ended.text("/deletedAt").isEmpty()) {
@@ -321,7 +325,7 @@ final class RestoreVolume extends VolumeVerb {
                     VolumeErrors.INCOMPLETE,
                     "The volume '" + name + "' was restored except for " + Sizes.binary(missingBytes)
                             + ", because objects of the backup are missing or corrupt.",
-                    restored.missingRanges().stream().limit(MAX_RANGES_SHOWN).toList(),
+                    VolumeInfo.missingRanges(restored).stream().limit(MAX_RANGES_SHOWN).toList(),
                     List.of(
                             "statemesh volumes info " + name,
                             "find the affected files in a container: grep -rl " + RestoreStatus.LOST_DATA + " /PATH",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +19,13 @@ final class TransferWatch {
 
     /** @param trouble why the transfer is not advancing; empty if it is */
     record Step(String stage, long doneBytes, long totalBytes, String trouble) {
+        /** Empty unless a restore is running. */
+        static Optional<Step> ofRestore(VolumeView volume) {
+            return Optional.ofNullable(volume.status().get("restore"))
+                    .filter(_ -> !volume.text("/source").isEmpty())
+                    .map(restore -> new Step("restoring", restore.path("doneBytes").asLong(), restore.path("totalBytes").asLong(), volume.text("/message")));
+        }
+
         long percent() {
             return totalBytes == 0 ? 0 : 100 * doneBytes / totalBytes;
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
@@ -95,7 +97,7 @@ final class VolumeInfo extends VolumeVerb {
         known.accept("warning", volume.text("/restore/warning"));
         long missingBytes = restore.path("missingBytes").asLong();
         known.accept("not restored", missingBytes == 0 ? "" : Sizes.binary(missingBytes));
-        volume.missingRanges().forEach(range -> known.accept("missing", range));
+        missingRanges(volume).forEach(range -> known.accept("missing", range));
     }
 
     private static String share(JsonNode progress) {
@@ -117,4 +119,15 @@ final class VolumeInfo extends VolumeVerb {
                 .map(user -> user.kind() == Dependent.Kind.APPLICATION ? user.name() : user.toString())
                 .toList();
     }
+
+    /** One line for each range that the restore could not fetch. */
+    static List<String> missingRanges(VolumeView volume) {
+        return volume.status().at("/restore/missing")
+                .valueStream()
+                .map(range -> Sizes.binary(range.path("lengthBytes").asLong()) + " at byte "
+                        + range.path("offsetBytes").asLong() + ": "
+                        + range.path("object").asText())
+                .toList();
+    }
+
 }

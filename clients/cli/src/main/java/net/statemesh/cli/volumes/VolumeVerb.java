@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import net.statemesh.cli.store.ProjectVolumes;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;

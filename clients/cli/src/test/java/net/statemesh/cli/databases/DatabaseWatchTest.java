@@ -3,6 +3,8 @@ package net.statemesh.cli.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import net.statemesh.cli.store.ProjectDatabases;
+import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;

@@ -19,7 +19,7 @@ import net.statemesh.cli.client.Kubeconfig;
 import net.statemesh.cli.health.Check;
 import net.statemesh.cli.health.HealthReport;
 import net.statemesh.cli.health.ZoneObserver;
-import net.statemesh.cli.volumes.ProjectVolumes;
+import net.statemesh.cli.store.ProjectVolumes;
 import net.statemesh.cluster.service.Service;
 import net.statemesh.identity.PemFiles;
 import net.statemesh.launcher.LauncherErrors;

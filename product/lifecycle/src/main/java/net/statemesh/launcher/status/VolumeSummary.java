@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.launcher.status;
 
-import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.cli.store.VolumeView;
 
 /**
  * One volume, for {@code status} and {@code doctor}.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.vms;
+package net.statemesh.cli.store;
 
+import net.statemesh.cli.store.DiskRecord;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -15,7 +16,7 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.vm.VmDisk;
 import net.statemesh.cli.CliErrors;
-import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.cli.store.VolumeView;
 import net.statemesh.machines.VmErrors;
 
 /**
@@ -25,13 +26,13 @@ import net.statemesh.machines.VmErrors;
  * @param chosen the volumes of {@code --volume} by disk. The empty name stands for the root disk.
  * @param notes receives the lines for the user
  */
-record KeptDisks(String machine, List<VolumeView> volumes, Map<String, String> chosen, Consumer<String> notes) {
-    static final String ROOT = "root";
+public record KeptDisks(String machine, List<VolumeView> volumes, Map<String, String> chosen, Consumer<String> notes) {
+    public static final String ROOT = "root";
 
     private static final long MEBIBYTE = 1 << 20;
 
     /** Replaces the disks and the firmware with those of the machine that last used the root volume. It sets no sizes. */
-    void boot(ObjectNode spec) {
+    public void boot(ObjectNode spec) {
         VolumeView root = chosenRoot()
                 .map(this::named)
                 .or(() -> latest(ROOT, matching(this::isRoot)))
@@ -55,7 +56,7 @@ record KeptDisks(String machine, List<VolumeView> volumes, Map<String, String> c
     }
 
     /** Throws if a machine that starts from an image would take the place of a root volume. */
-    void requireNoRoot() {
+    public void requireNoRoot() {
         if (chosenRoot().isPresent()) {
             throw VmErrors.of(
                     CliErrors.USAGE,
@@ -74,7 +75,7 @@ record KeptDisks(String machine, List<VolumeView> volumes, Map<String, String> c
     }
 
     /** Throws if an existing volume would become this disk, or would count as an earlier version of it. */
-    void requireUnused(String disk) {
+    public void requireUnused(String disk) {
         List<VolumeView> found =
                 matching(volume -> volume.name().equals(firstName(disk)) || DiskRecord.wasDisk(machine, disk, volume));
         if (!found.isEmpty()) {
@@ -91,7 +92,7 @@ record KeptDisks(String machine, List<VolumeView> volumes, Map<String, String> c
      * Adds the chosen disks. Each disk from index {@code firstNew} on that has an existing volume gets that volume, and
      * at least its size.
      */
-    void attach(ObjectNode spec, int firstNew) {
+    public void attach(ObjectNode spec, int firstNew) {
         ArrayNode disks = spec.withArrayProperty("disks");
         chosen.forEach((disk, volume) -> {
             int position = disk.isEmpty() ? 0 : disks.findValuesAsText("name").indexOf(disk);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.volumes;
+package net.statemesh.cli.store;
 
+import net.statemesh.cli.store.ProjectVolumes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -16,17 +17,17 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.machine.Json;
 
 /** One of the two Secrets in which a project stores bucket credentials; see {@link BackupAccess}. */
-record StoredCredentials(ProjectVolumes volumes, String secret) {
-    static StoredCredentials ofBackups(ProjectVolumes volumes) {
+public record StoredCredentials(ProjectVolumes volumes, String secret) {
+    public static StoredCredentials ofBackups(ProjectVolumes volumes) {
         return new StoredCredentials(volumes, BackupAccess.SECRET);
     }
 
-    static StoredCredentials ofRestores(ProjectVolumes volumes) {
+    public static StoredCredentials ofRestores(ProjectVolumes volumes) {
         return new StoredCredentials(volumes, BackupAccess.RESTORE_SECRET);
     }
 
     /** An entry that is not valid JSON counts as absent, so that new credentials can replace it. */
-    Optional<BackupAccess> find(String key) {
+    public Optional<BackupAccess> find(String key) {
         Optional<JsonNode> entry =
                 volumes.api().find(path()).map(found -> found.path("data").get(key));
         try {
@@ -39,14 +40,14 @@ record StoredCredentials(ProjectVolumes volumes, String secret) {
         }
     }
 
-    void put(String key, BackupAccess access) {
+    public void put(String key, BackupAccess access) {
         createIfMissing();
         ObjectNode patch = Json.object();
         patch.putObject("data").put(key, Json.tree(access).toString().getBytes(StandardCharsets.UTF_8));
         volumes.api().mergePatch(path(), patch);
     }
 
-    void removeIf(Predicate<String> isUnwanted) {
+    public void removeIf(Predicate<String> isUnwanted) {
         List<String> keys = volumes.api().find(path()).stream()
                 .flatMap(found -> found.path("data").propertyStream())
                 .map(Map.Entry::getKey)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.volumes;
+package net.statemesh.cli.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.volume.VolumeNames;
-import net.statemesh.cli.output.Sizes;
 
 /**
  * A volume as the user sees it. A deleted volume has no claim, and one that is unprovisioned or of another storage
@@ -26,7 +25,7 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
         return isDeleted() ? text("/claim") : claim.at("/metadata/name").asText();
     }
 
-    String id() {
+    public String id() {
         return volume.at("/metadata/name").asText();
     }
 
@@ -70,17 +69,17 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
                 .collect(Collectors.joining(". "));
     }
 
-    String storageClass() {
+    public String storageClass() {
         return claim.at("/spec/storageClassName").asText();
     }
 
     /** See {@link VolumeNames#SOURCE}. */
-    String askedSource() {
+    public String askedSource() {
         return annotation(VolumeNames.SOURCE);
     }
 
     /** Whether a restore with exactly this selection has not completed yet. */
-    boolean isRestoring(String source, String sourceVolume) {
+    public boolean isRestoring(String source, String sourceVolume) {
         return !isGoing()
                 && askedSource().equals(source)
                 && annotation(VolumeNames.SOURCE_VOLUME).equals(sourceVolume)
@@ -88,36 +87,15 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
     }
 
     /** The backup folder that the volume was restored from. */
-    Optional<String> restoredFromUrl() {
+    public Optional<String> restoredFromUrl() {
         return Optional.of(text("/restore/source").replaceFirst("#.*", "")).filter(url -> url.contains("/"));
-    }
-
-    /** Empty unless a restore is running. */
-    Optional<TransferWatch.Step> restoreStep() {
-        return Optional.ofNullable(status().get("restore"))
-                .filter(_ -> !text("/source").isEmpty())
-                .map(restore -> new TransferWatch.Step(
-                        "restoring",
-                        restore.path("doneBytes").asLong(),
-                        restore.path("totalBytes").asLong(),
-                        text("/message")));
-    }
-
-    /** One line for each range that the restore could not fetch. */
-    List<String> missingRanges() {
-        return status().at("/restore/missing")
-                .valueStream()
-                .map(range -> Sizes.binary(range.path("lengthBytes").asLong()) + " at byte "
-                        + range.path("offsetBytes").asLong() + ": "
-                        + range.path("object").asText())
-                .toList();
     }
 
     private String annotation(String key) {
         return claim.at("/metadata/annotations").path(key).asText();
     }
 
-    long sizeBytes() {
+    public long sizeBytes() {
         long made = status().path("sizeBytes").asLong();
         return made > 0
                 ? made
@@ -125,29 +103,29 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
                         claim.at("/spec/resources/requests/storage").asText("0")));
     }
 
-    List<String> wantedSnapshots() {
+    public List<String> wantedSnapshots() {
         return volume.at("/spec/snapshots").valueStream().map(JsonNode::asText).toList();
     }
 
-    List<String> takenSnapshots() {
+    public List<String> takenSnapshots() {
         return status().path("snapshots").findValuesAsText("name");
     }
 
-    String created() {
+    public String created() {
         return (volume.isMissingNode() ? claim : volume)
                 .at("/metadata/creationTimestamp")
                 .asText();
     }
 
-    JsonNode status() {
+    public JsonNode status() {
         return volume.path("status");
     }
 
-    String text(String pointer) {
+    public String text(String pointer) {
         return status().at(pointer).asText();
     }
 
-    ObjectNode document() {
+    public ObjectNode document() {
         ObjectNode document = JsonNodeFactory.instance
                 .objectNode()
                 .put("name", name())

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.vms;
+package net.statemesh.cli.store;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -12,7 +12,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.api.volume.VolumeNames;
-import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.cli.store.VolumeView;
 import net.statemesh.machine.Json;
 
 /**

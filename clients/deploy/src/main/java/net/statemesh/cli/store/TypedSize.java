@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.volumes;
+package net.statemesh.cli.store;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Locale;

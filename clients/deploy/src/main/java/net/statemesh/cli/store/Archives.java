@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.databases;
+package net.statemesh.cli.store;
 
+import net.statemesh.cli.store.ProjectDatabases;
+import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +18,10 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.machine.Json;
 
 /** The backup archives of a project, including those of deleted databases. Each has a Secret with its passphrase. */
-record Archives(ProjectDatabases databases) {
-    record Archive(String name, String database, boolean databaseDeleted, String createdAt) {}
+public record Archives(ProjectDatabases databases) {
+    public record Archive(String name, String database, boolean databaseDeleted, String createdAt) {}
 
-    List<Archive> all() {
+    public List<Archive> all() {
         Set<String> current = databases.all().stream()
                 .map(database -> database.backups()
                         .map(backups -> backups.archive())
@@ -40,7 +42,7 @@ record Archives(ProjectDatabases databases) {
     }
 
     /** Finds an archive by its own name or that of its database. An existing database hides deleted ones. */
-    Archive find(String name) {
+    public Archive find(String name) {
         Optional<DatabaseView> existing = databases.byName(name);
         List<Archive> found = all().stream()
                 .filter(archive -> existing.isPresent()
@@ -63,7 +65,7 @@ record Archives(ProjectDatabases databases) {
         return found.getFirst();
     }
 
-    static StateMeshException none(DatabaseView database) {
+    public static StateMeshException none(DatabaseView database) {
         String name = database.name();
         if (database.spec().engine() == DatabaseEngine.REDIS) {
             return new StateMeshException(
@@ -80,7 +82,7 @@ record Archives(ProjectDatabases databases) {
     }
 
     /** Erases the archive of a deleted database. Files in a customer's own bucket stay. */
-    void delete(Archive archive) {
+    public void delete(Archive archive) {
         if (databases.all().stream()
                 .anyMatch(database -> !database.status().hasBeenReady()
                         && List.of(archive.name(), archive.database())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.volumes;
+package net.statemesh.cli.store;
 
+import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -70,13 +71,13 @@ public record ProjectVolumes(ApiClient api, String project) {
         return inProject.at("/metadata/namespace").asText() + "/" + id;
     }
 
-    static String idOf(JsonNode claim) {
+    public static String idOf(JsonNode claim) {
         return claim.at("/spec/volumeName")
                 .asText(VolumeNames.idOfClaim(claim.at("/metadata/uid").asText()));
     }
 
     /** Finds a volume by name or ID, including deleted ones. */
-    VolumeView find(String name) {
+    public VolumeView find(String name) {
         List<VolumeView> all = all();
         return all.stream()
                 .filter(volume -> volume.name().equals(name)
@@ -99,7 +100,7 @@ public record ProjectVolumes(ApiClient api, String project) {
     }
 
     /** Returns the other volumes of the same name that are deleted, the newest first. */
-    List<VolumeView> deletedNamesakes(VolumeView volume) {
+    public List<VolumeView> deletedNamesakes(VolumeView volume) {
         return all().stream()
                 .filter(other -> other.isDeleted()
                         && other.name().equals(volume.name())
@@ -108,7 +109,7 @@ public record ProjectVolumes(ApiClient api, String project) {
     }
 
     /** Finds a volume that StateMesh's storage provides and that is not deleted. */
-    VolumeView findOwn(String name) {
+    public VolumeView findOwn(String name) {
         VolumeView found = find(name);
         if (found.isDeleted()) {
             throw new StateMeshException(
@@ -124,7 +125,7 @@ public record ProjectVolumes(ApiClient api, String project) {
     }
 
     /** Patches the current spec. {@code change} runs again after each conflict. */
-    void changeSpec(String name, BiConsumer<VolumeView, ObjectNode> change) {
+    public void changeSpec(String name, BiConsumer<VolumeView, ObjectNode> change) {
         Conflicts.retry(() -> {
             VolumeView now = findOwn(name);
             ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -135,12 +136,12 @@ public record ProjectVolumes(ApiClient api, String project) {
     }
 
     /** Waits for a state, or throws. {@code doing} completes the message "The volume is not … after 5 s". */
-    VolumeView await(JsonNode claim, Duration timeout, String doing, Predicate<VolumeView> reached) {
+    public VolumeView await(JsonNode claim, Duration timeout, String doing, Predicate<VolumeView> reached) {
         return watch(claim, timeout, reached).orElseThrow(() -> timedOut(claim, timeout, doing, List.of()));
     }
 
     /** Empty if the volume does not reach that state in time. */
-    Optional<VolumeView> watch(JsonNode claim, Duration timeout, Predicate<VolumeView> reached) {
+    public Optional<VolumeView> watch(JsonNode claim, Duration timeout, Predicate<VolumeView> reached) {
         return new ObjectStates(api, ApiPaths.volumes(project), idOf(claim))
                 .await(
                         timeout,
@@ -149,7 +150,7 @@ public record ProjectVolumes(ApiClient api, String project) {
                                 .filter(reached));
     }
 
-    static StateMeshException timedOut(JsonNode claim, Duration timeout, String doing, List<String> evidence) {
+    public static StateMeshException timedOut(JsonNode claim, Duration timeout, String doing, List<String> evidence) {
         String name = claim.at("/metadata/name").asText();
         return new StateMeshException(
                 VolumeErrors.TIMEOUT,
@@ -160,12 +161,12 @@ public record ProjectVolumes(ApiClient api, String project) {
     }
 
     /** Removes the credentials that were given for restoring this volume. */
-    void forgetRestoreCredentials(String name) {
+    public void forgetRestoreCredentials(String name) {
         StoredCredentials.ofRestores(this).removeIf(key -> key.startsWith(name + "."));
     }
 
     /** Returns the workloads that use a volume, and the pods that belong to no application. */
-    List<Dependent> dependents(String name) {
+    public List<Dependent> dependents(String name) {
         return ProjectDependents.read(api, project).withoutReplicas().ofVolume(name);
     }
 
@@ -213,7 +214,7 @@ public record ProjectVolumes(ApiClient api, String project) {
                         : "");
     }
 
-    String claimPath(String name) {
+    public String claimPath(String name) {
         return ApiPaths.claims(project) + "/" + name;
     }
 }

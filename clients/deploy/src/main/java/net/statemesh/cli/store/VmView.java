@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.vms;
+package net.statemesh.cli.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,48 +9,48 @@ import net.statemesh.api.vm.VmStatus;
 import net.statemesh.machine.Json;
 
 /** A VirtualMachine as the API returned it. */
-record VmView(JsonNode document) {
-    String name() {
+public record VmView(JsonNode document) {
+    public String name() {
         return document.at("/metadata/name").asText();
     }
 
-    String uid() {
+    public String uid() {
         return document.at("/metadata/uid").asText();
     }
 
-    VmSpec spec() {
+    public VmSpec spec() {
         return Json.standard().convertValue(document.path("spec"), VmSpec.class);
     }
 
-    ObjectNode copyOfSpec() {
+    public ObjectNode copyOfSpec() {
         return document.path("spec").deepCopy();
     }
 
-    VmStatus status() {
+    public VmStatus status() {
         return document.has("status")
                 ? Json.standard().convertValue(document.path("status"), VmStatus.class)
                 : VmStatus.NEW;
     }
 
     /** Whether the status describes the current spec. */
-    boolean isObserved() {
+    public boolean isObserved() {
         return status().observedGeneration()
                 == document.at("/metadata/generation").asLong();
     }
 
-    String phase() {
+    public String phase() {
         return Json.standard().convertValue(status().phase(), String.class);
     }
 
-    String state() {
+    public String state() {
         return phase() + (status().message() == null ? "" : ": " + status().message());
     }
 
-    String accelerator() {
+    public String accelerator() {
         return status().emulated() ? "emulation" : "KVM";
     }
 
-    List<String> claims() {
+    public List<String> claims() {
         return spec().disks().stream().map(disk -> disk.claim(name())).toList();
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.databases;
+package net.statemesh.cli.store;
 
+import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
@@ -22,12 +23,12 @@ import net.statemesh.cli.client.Conflicts;
 import net.statemesh.machine.Json;
 
 /** Reads and changes the databases of a project. */
-record ProjectDatabases(ApiClient api, String project) {
-    Databases lookup() {
+public record ProjectDatabases(ApiClient api, String project) {
+    public Databases lookup() {
         return new Databases(api, project);
     }
 
-    List<DatabaseView> all() {
+    public List<DatabaseView> all() {
         List<DatabaseView> all =
                 api.list(lookup().path()).stream().map(DatabaseView::new).toList();
         if (all.isEmpty()) {
@@ -36,15 +37,15 @@ record ProjectDatabases(ApiClient api, String project) {
         return all;
     }
 
-    Optional<DatabaseView> byName(String name) {
+    public Optional<DatabaseView> byName(String name) {
         return lookup().byName(name).map(DatabaseView::new);
     }
 
-    DatabaseView find(String name) {
+    public DatabaseView find(String name) {
         return new DatabaseView(lookup().find(name));
     }
 
-    DatabaseView create(String name, ObjectNode spec) {
+    public DatabaseView create(String name, ObjectNode spec) {
         ObjectNode database =
                 Json.object().put("apiVersion", ApiGroup.API_VERSION).put("kind", "Database");
         database.putObject("metadata").put("name", name);
@@ -52,7 +53,7 @@ record ProjectDatabases(ApiClient api, String project) {
     }
 
     /** Lets {@code change} edit a copy of the latest spec, again after each conflict. A null removes a field. */
-    DatabaseView change(String name, BiConsumer<DatabaseView, ObjectNode> change) {
+    public DatabaseView change(String name, BiConsumer<DatabaseView, ObjectNode> change) {
         return Conflicts.retry(() -> {
             DatabaseView current = find(name);
             ObjectNode patch = Json.object();
@@ -64,23 +65,23 @@ record ProjectDatabases(ApiClient api, String project) {
         });
     }
 
-    void delete(String name, boolean withBackups) {
+    public void delete(String name, boolean withBackups) {
         // A flag that an earlier command or a manifest has set must not erase the backups.
         change(name, (_, spec) -> spec.put("deleteBackups", withBackups));
         api.delete(lookup().path(name));
     }
 
-    String secretPath(String name) {
+    public String secretPath(String name) {
         return ApiPaths.secrets(project) + "/" + ApiPaths.encode(name);
     }
 
-    Optional<String> secretEntry(String secret, String key) {
+    public Optional<String> secretEntry(String secret, String key) {
         return api.find(secretPath(secret))
                 .map(found -> found.path("data").path(key).textValue())
                 .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8));
     }
 
-    static DatabaseSpec validated(String name, JsonNode document) {
+    public static DatabaseSpec validated(String name, JsonNode document) {
         DatabaseSpec spec = Json.standard().convertValue(document, DatabaseSpec.class);
         List<Violation> violations = DatabaseValidation.check(name, spec);
         if (!violations.isEmpty()) {

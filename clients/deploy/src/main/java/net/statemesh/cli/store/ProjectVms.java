@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.vms;
+package net.statemesh.cli.store;
 
+import net.statemesh.cli.store.VmView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -21,16 +22,16 @@ import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.api.vm.VmStatus;
 import net.statemesh.cli.Environment;
-import net.statemesh.cli.apps.Zone;
+import net.statemesh.cli.application.ZoneLookup;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.client.RemoteCommand;
-import net.statemesh.cli.output.Console;
-import net.statemesh.cli.projects.ProjectLookup;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.text.Nearest;
-import net.statemesh.cli.volumes.ProjectVolumes;
-import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 import net.statemesh.daemon.Retry;
 import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
@@ -39,30 +40,30 @@ import net.statemesh.machines.VmErrors;
  * The virtual machines of a project, through the API. Writes do not validate; callers use {@link #checkNew} or
  * {@link #validate}.
  */
-record ProjectVms(ApiClient api, String project) {
+public record ProjectVms(ApiClient api, String project) {
     private static final int MAX_ATTEMPTS = 10;
 
-    String path() {
+    public String path() {
         return "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(project) + "/virtualmachines";
     }
 
-    String path(String name) {
+    public String path(String name) {
         return path() + "/" + ApiPaths.encode(name);
     }
 
-    ProjectVolumes volumes() {
+    public ProjectVolumes volumes() {
         return new ProjectVolumes(api, project);
     }
 
-    List<VmView> all() {
+    public List<VmView> all() {
         List<VmView> all = api.list(path()).stream().map(VmView::new).toList();
         if (all.isEmpty()) {
-            ProjectLookup.require(api, project);
+            Projects.require(api, project);
         }
         return all;
     }
 
-    VmView find(String name) {
+    public VmView find(String name) {
         return Optional.of(name)
                 .filter(Hostnames::isDnsLabel)
                 .flatMap(_ -> api.find(path(name)))
@@ -76,13 +77,13 @@ record ProjectVms(ApiClient api, String project) {
     }
 
     /** Returns the machine's current volumes, and those that a restore has replaced. */
-    List<VolumeView> volumesOf(VmView machine) {
+    public List<VolumeView> volumesOf(VmView machine) {
         return claimed().stream()
                 .filter(volume -> machine.spec().disks().stream().anyMatch(disk -> isVolumeOf(machine, disk, volume)))
                 .toList();
     }
 
-    static boolean isVolumeOf(VmView machine, VmDisk disk, VolumeView volume) {
+    public static boolean isVolumeOf(VmView machine, VmDisk disk, VolumeView volume) {
         return machine.claims().contains(volume.name())
                 ? volume.name().equals(disk.claim(machine.name()))
                 : DiskRecord.wasDisk(machine.name(), disk.name(), volume);
@@ -91,18 +92,18 @@ record ProjectVms(ApiClient api, String project) {
     /**
      * Whether {@code vms delete} may delete the volume. A root volume that has booted holds nothing but the machine.
      */
-    static boolean belongsTo(VmView machine, VolumeView volume) {
+    public static boolean belongsTo(VmView machine, VolumeView volume) {
         return DiskRecord.wasCreatedFor(machine.name(), volume)
                 || (machine.status().imported()
                         && volume.name().equals(machine.claims().getFirst()));
     }
 
-    KeptDisks keptDisks(String machine, Map<String, String> chosen, Console console) {
-        return new KeptDisks(machine, claimed(), chosen, line -> console.progress("  " + line));
+    public KeptDisks keptDisks(String machine, Map<String, String> chosen, DeployListener listener) {
+        return new KeptDisks(machine, claimed(), chosen, line -> listener.progress("  " + line));
     }
 
     /** Stores on these volumes how the machine uses them, for a later machine with the same name. */
-    void recordDisks(VmView machine, List<VolumeView> volumes) {
+    public void recordDisks(VmView machine, List<VolumeView> volumes) {
         VmSpec spec = machine.spec();
         for (int position = 0; position < spec.disks().size(); position++) {
             VmDisk disk = spec.disks().get(position);
@@ -135,9 +136,9 @@ record ProjectVms(ApiClient api, String project) {
     }
 
     /** Rejects an invalid spec or a name that is taken. */
-    void checkNew(String name, VmSpec spec) {
+    public void checkNew(String name, VmSpec spec) {
         validate(name, spec);
-        ProjectLookup.require(api, project);
+        Projects.require(api, project);
         if (api.find(path(name))
                 .or(() -> api.find(ApiPaths.application(project, name)))
                 .isPresent()) {
@@ -148,7 +149,7 @@ record ProjectVms(ApiClient api, String project) {
         }
     }
 
-    VmView create(String name, JsonNode spec) {
+    public VmView create(String name, JsonNode spec) {
         ObjectNode machine =
                 Json.object().put("apiVersion", ApiGroup.API_VERSION).put("kind", "VirtualMachine");
         machine.putObject("metadata").put("name", name);
@@ -156,7 +157,7 @@ record ProjectVms(ApiClient api, String project) {
     }
 
     /** Applies a change to a copy of the latest spec, again after each conflict. */
-    VmView change(String name, BiConsumer<VmView, ObjectNode> change) {
+    public VmView change(String name, BiConsumer<VmView, ObjectNode> change) {
         return new Retry(MAX_ATTEMPTS, Conflicts::isConflict).call(() -> {
             VmView current = find(name);
             ObjectNode spec = current.copyOfSpec();
@@ -168,14 +169,14 @@ record ProjectVms(ApiClient api, String project) {
         });
     }
 
-    void validate(String name, VmSpec spec) {
+    public void validate(String name, VmSpec spec) {
         List<Violation> violations = VmValidation.check(name, spec);
         if (violations.isEmpty()) {
             ApplicationSpec routes = ApplicationSpec.of(
                             ContainerSpec.of(RunnerPod.CONTAINER, "runner").withPorts(spec.forwardedPorts()))
                     .entrypoints(spec.entrypoints())
                     .build();
-            violations = ApplicationValidation.check(name, routes, Zone.settings(api), HostOwners.UNKNOWN);
+            violations = ApplicationValidation.check(name, routes, ZoneLookup.settings(api), HostOwners.UNKNOWN);
         }
         if (!violations.isEmpty()) {
             throw new StateMeshException(
@@ -187,7 +188,7 @@ record ProjectVms(ApiClient api, String project) {
     }
 
     /** Runs a command in the machine's pod, outside the guest. */
-    RemoteCommand exec(VmView machine, boolean hasInput, Environment environment, String... command) {
+    public RemoteCommand exec(VmView machine, boolean hasInput, Environment environment, String... command) {
         return RemoteCommand.start(
                 api,
                 new RemoteCommand.Call(project, podOf(machine), RunnerPod.CONTAINER, List.of(command), hasInput, false),
@@ -195,7 +196,7 @@ record ProjectVms(ApiClient api, String project) {
                 environment.err());
     }
 
-    static String podOf(VmView machine) {
+    public static String podOf(VmView machine) {
         VmStatus status = machine.status();
         if (status.pod() == null
                 || (status.phase() != VmStatus.Phase.RUNNING && status.phase() != VmStatus.Phase.STOPPING)) {
