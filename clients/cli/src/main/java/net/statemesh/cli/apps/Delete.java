@@ -18,7 +18,7 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.deploy.Deployer;
-import net.statemesh.cli.volumes.ProjectVolumes;
+import net.statemesh.cli.store.ProjectVolumes;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -28,7 +28,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.files.SharedFlag;
 import net.statemesh.cli.output.Sizes;
-import net.statemesh.cli.volumes.TypedSize;
+import net.statemesh.cli.store.TypedSize;
 import picocli.CommandLine.Option;
 
 /**

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
+import net.statemesh.cli.store.Archives;
+import net.statemesh.cli.store.ProjectDatabases;
+import net.statemesh.cli.store.DatabaseView;
 import java.util.List;
 import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.dependents.Dependent;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +14,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.volumes.VolumeView;
+import net.statemesh.cli.store.VolumeView;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

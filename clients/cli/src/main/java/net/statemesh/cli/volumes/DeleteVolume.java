@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import net.statemesh.cli.store.VolumeErrors;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 import java.util.List;
 import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.error.StateMeshException;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 import java.time.Instant;
 import java.util.List;
 import net.statemesh.cli.Session;
