@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +20,8 @@ import net.statemesh.cli.application.DatabaseErrors;
 import net.statemesh.cli.application.Logs;
 import net.statemesh.cli.apps.AttachedCommand;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.ProjectDatabases;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.cli.Session;
+import net.statemesh.cli.operation.restore.DatabaseCreation;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.ProjectDatabases;
 import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,6 +48,9 @@ final class CreateDatabase extends NewDatabase {
                 .put("engine", engine.word())
                 .put("majorVersion", majorVersion)
                 .put("adoptVolume", adoptVolume);
-        return create(databases, spec.removeNulls(), Optional.empty());
+        return create(databases, "created ", Optional.empty(), flags -> {
+            flags.accept(spec.removeNulls());
+            return new DatabaseCreation(databases, name).plan(spec);
+        });
     }
 }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,6 +16,8 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 import net.statemesh.cli.volumes.BucketOptions;
 import net.statemesh.machine.Json;
 
@@ -65,8 +64,8 @@ record CustomerBucket(String url, BackupAccess access, String secret) {
         return DatabaseSecret.name(database) + ".bucket-";
     }
 
-    JsonNode reference() {
-        return Json.tree(new DatabaseSpec.OwnBucket(url, access.region(), secret));
+    DatabaseSpec.OwnBucket reference() {
+        return new DatabaseSpec.OwnBucket(url, access.region(), secret);
     }
 
     /** Stores the Secrets, writes the Database that refers to them, and makes it their owner. */

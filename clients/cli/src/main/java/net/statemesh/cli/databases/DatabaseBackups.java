@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.Archives;
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
+import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.database.DatabaseStatus;
 import net.statemesh.api.error.StateMeshException;
@@ -21,6 +21,10 @@ import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.Archives;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
+import net.statemesh.cli.store.VolumeView;
 import net.statemesh.machine.Json;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,6 +62,12 @@ final class DatabaseBackups extends ProjectVerb {
         if (name.isEmpty() && (now || verify || showPassphrase)) {
             throw new StateMeshException(CliErrors.USAGE, "NAME is missing.", "statemesh databases list");
         }
+        Optional<DatabaseView> redis =
+                databases.byName(name).filter(database -> database.spec().engine() == DatabaseEngine.REDIS);
+        if (redis.isPresent() && !showPassphrase) {
+            ofRedis(databases, redis.get());
+            return 0;
+        }
         if (now) {
             perform(databases, "backupNonce", DatabaseStatus.ARCHIVING, "backup");
         }
@@ -72,6 +82,24 @@ final class DatabaseBackups extends ProjectVerb {
             databases.byName(name).ifPresentOrElse(this::describe, () -> list(List.of(archives.find(name))));
         }
         return 0;
+    }
+
+    private void ofRedis(ProjectDatabases databases, DatabaseView database) {
+        Supplier<VolumeView> current =
+                () -> RedisBackups.volumeOf(databases, name).orElseThrow(() -> Archives.none(database));
+        Console console = session.console();
+        if (now || verify) {
+            RedisBackups.backUp(databases.volumes(), current.get(), wait.waiting());
+            console.done((wait.wanted() ? "completed" : "requested") + " a backup of " + name);
+        }
+        VolumeView volume = current.get();
+        if (!output.print(
+                console,
+                name,
+                () -> volume.status().has("backup") ? volume.status().path("backup") : Json.object())) {
+            RedisBackups.describe(new Facts(console), Optional.of(volume));
+            volume.backups().forEach(console::result);
+        }
     }
 
     private void perform(ProjectDatabases databases, String nonce, String condition, String action) {

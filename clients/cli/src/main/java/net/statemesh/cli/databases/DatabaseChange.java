@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import java.util.function.Predicate;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 import picocli.CommandLine.Mixin;
 
 /** A command that changes one database, and can wait for the result. */

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.output.Sizes;
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.database.DatabaseStatus;
@@ -15,6 +13,9 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Facts;
+import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 
 /** {@code databases info}. It prints no secrets. */
 final class DatabaseInfo extends DatabaseVerb {
@@ -39,9 +40,13 @@ final class DatabaseInfo extends DatabaseVerb {
         facts.say("Public", Objects.toString(status.publicEndpoint(), spec.publicAccess() ? "pending" : "no"));
         facts.say("Secret", DatabaseSecret.name(name));
         facts.say("Resources", spec.cpu() + " CPU, " + spec.memory() + " memory");
-        facts.say("Volume", spec.size() + (status.usedBytes() == null ? "" : ", " + used(database) + " used"));
+        facts.say("Volume", database.size() + (status.usedBytes() == null ? "" : ", " + used(database) + " used"));
         Optional.ofNullable(status.restoredTo()).ifPresent(time -> facts.say("Restored to", time));
-        describeBackups(facts, database);
+        if (spec.engine() == DatabaseEngine.REDIS) {
+            RedisBackups.describe(facts, RedisBackups.volumeOf(databases, name));
+        } else {
+            describeBackups(facts, database);
+        }
         List<Dependent> users = ProjectDependents.visible(databases.api(), databases.project())
                 .withoutReplicas()
                 .ofDatabase(name);

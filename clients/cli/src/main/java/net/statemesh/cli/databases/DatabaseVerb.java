@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 import picocli.CommandLine.Parameters;
 
 /** A command for one database. */

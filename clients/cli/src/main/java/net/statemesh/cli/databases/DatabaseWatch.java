@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +13,8 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.DatabaseErrors;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 
 /** Waits for a database, and shows what it waits for. A timeout throws. */
 final class DatabaseWatch {

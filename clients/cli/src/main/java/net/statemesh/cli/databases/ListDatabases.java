@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -12,6 +10,8 @@ import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 
 /** {@code databases list}. */
 final class ListDatabases extends ProjectVerb {

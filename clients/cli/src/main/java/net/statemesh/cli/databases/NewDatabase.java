@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.api.validation.DatabaseValidation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.DatabaseErrors;
 import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.operation.Operation;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 import picocli.CommandLine.Mixin;
 
 /** A command that creates a database. One that gets stuck before it can hold data is deleted again. */
@@ -30,25 +32,29 @@ abstract class NewDatabase extends DatabaseChange {
         super(session);
     }
 
-    /** Applies the flags to the spec, creates the database, and returns the exit code. */
-    final int create(ProjectDatabases databases, ObjectNode spec, Optional<CustomerBucket> source) {
+    /**
+     * Creates the database, and returns the exit code.
+     *
+     * @param planner receives the function that applies the flags to a spec
+     */
+    final int create(
+            ProjectDatabases databases,
+            String verb,
+            Optional<CustomerBucket> source,
+            Function<Consumer<ObjectNode>, Operation<DatabaseView>> planner) {
         Console console = session.console();
-        requireFreeName(databases);
         Optional<CustomerBucket> target =
                 settings.bucket(name, session.environment().variables());
-        sizes.applyTo(spec);
-        settings.applyTo(spec, target);
-        new DatabaseCost(databases, console).admit(Optional.empty(), ProjectDatabases.validated(name, spec));
+        Operation<DatabaseView> creation = planner.apply(spec -> {
+            sizes.applyTo(spec);
+            settings.applyTo(spec, target);
+        });
         DatabaseView database = CustomerBucket.storeFor(
-                databases,
-                Stream.concat(source.stream(), target.stream()).toList(),
-                () -> databases.create(name, spec));
+                databases, Stream.concat(source.stream(), target.stream()).toList(), () -> console.perform(creation));
         if (wait.wanted()) {
             database = awaitReady(databases);
         }
-        int exitCode = report(
-                (spec.has("restore") ? "restored" : "created ") + " database " + name + " (" + database.engine() + ")",
-                database);
+        int exitCode = report(verb + " database " + name + " (" + database.engine() + ")", database);
         if (target.filter(bucket -> bucket.access().passphrase().isEmpty()).isPresent()) {
             console.progress("  ! Keep the passphrase outside the zone: statemesh databases backups " + name
                     + " --show-passphrase");
@@ -56,25 +62,6 @@ abstract class NewDatabase extends DatabaseChange {
         console.progress(
                 "  Next: statemesh databases connect " + name + ", or statemesh deploy APP --database " + name);
         return exitCode;
-    }
-
-    private void requireFreeName(ProjectDatabases databases) {
-        if (!DatabaseValidation.isName(name)) {
-            throw new StateMeshException(
-                    DatabaseErrors.INVALID, "NAME is '" + name + "', but must have " + DatabaseValidation.NAME + ".");
-        }
-        for (DatabaseView existing : databases.all()) {
-            if (existing.name().equals(name)) {
-                throw new StateMeshException(
-                        DatabaseErrors.CONFLICT,
-                        existing.isDeleted()
-                                ? "The database '" + name
-                                        + "' is being deleted. Its name is free when the deletion is complete."
-                                : "Project '" + databases.project() + "' already has a database named '" + name + "'.",
-                        "choose another name",
-                        "statemesh databases info " + name);
-            }
-        }
     }
 
     private DatabaseView awaitReady(ProjectDatabases databases) {

@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
@@ -27,10 +28,7 @@ final class SettingFlags {
             description = "Let clients outside the zone connect over TLS. A new database is private.")
     private @Nullable Boolean isPublic;
 
-    @Option(
-            names = "--backups",
-            negatable = true,
-            description = "Back up PostgreSQL and archive its changes. A new database has backups.")
+    @Option(names = "--backups", negatable = true, description = "Back up the database. A new database has backups.")
     private @Nullable Boolean backups;
 
     @Option(
@@ -99,17 +97,23 @@ final class SettingFlags {
                 .put("intervalHours", count("--backup-every", backupInterval, ChronoUnit.HOURS))
                 .put("verifyIntervalMinutes", count("--verify-every", verifyInterval, ChronoUnit.MINUTES))
                 .removeNulls();
-        bucket.ifPresent(own -> given.set("bucket", own.reference()));
+        bucket.ifPresent(own -> given.set("bucket", Json.tree(own.reference())));
         if (!given.isEmpty()) {
             spec.withObjectProperty("backups").setAll(given);
         }
-        if ((configuresBackups() || Boolean.TRUE.equals(backups))
-                && !Json.standard().convertValue(spec, DatabaseSpec.class).archives()) {
+        DatabaseSpec result = Json.standard().convertValue(spec, DatabaseSpec.class);
+        if (configuresBackups() && !result.backups().enabled()) {
             throw new StateMeshException(
                     DatabaseErrors.INVALID,
-                    "Backup settings apply only to a PostgreSQL database whose backups are on.",
-                    "for PostgreSQL, use --backups",
-                    "for Redis, see statemesh volumes backup --help");
+                    "Backup settings apply only to a database whose backups are on.",
+                    "use --backups");
+        }
+        if (result.engine() == DatabaseEngine.REDIS
+                && (backupTo != null || backupInterval != null || verifyInterval != null)) {
+            throw new StateMeshException(
+                    DatabaseErrors.INVALID,
+                    "--backup-to, --backup-every and --verify-every apply only to a PostgreSQL database. Redis is backed up and verified every day.",
+                    "to use your own bucket, see statemesh volumes backup --help");
         }
     }
 }

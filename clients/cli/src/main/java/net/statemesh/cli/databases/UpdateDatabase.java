@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -14,6 +12,8 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.DatabaseErrors;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 import net.statemesh.machine.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -27,9 +27,9 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.projects.ProjectLookup;
-import net.statemesh.cli.text.Nearest;
 import net.statemesh.cli.store.ProjectVolumes;
 import net.statemesh.cli.store.VolumeView;
+import net.statemesh.cli.text.Nearest;
 import net.statemesh.machine.Json;
 
 /** The file systems of a project, through the API. Deletions do not check for {@link #users}; callers must. */

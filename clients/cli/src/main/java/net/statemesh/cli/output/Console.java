@@ -4,6 +4,7 @@ package net.statemesh.cli.output;
 import java.io.PrintStream;
 import java.util.List;
 import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.Operation;
 import net.statemesh.cli.operation.OperationPlan;
 
 /**
@@ -52,6 +53,12 @@ public final class Console implements DeployListener {
     /** Prints what an operation is going to do, as progress lines. */
     public void show(OperationPlan plan) {
         plan.lines().forEach(line -> progress("  " + line));
+    }
+
+    /** Shows the plan of an operation that needs no confirmation, and runs it. */
+    public <R> R perform(Operation<R> operation) {
+        show(operation.plan());
+        return operation.run(this);
     }
 
     public String dim(String text) {

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.store.KeptDisks;
-import net.statemesh.cli.store.ProjectVms;
-import net.statemesh.cli.store.VmView;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +17,12 @@ import net.statemesh.api.vm.VmImage;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.operation.restore.MachineCreation;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.KeptDisks;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmCost;
+import net.statemesh.cli.store.VmView;
 import net.statemesh.cli.store.VolumeView;
 import net.statemesh.images.ImageBuilder;
 import net.statemesh.machine.Json;
@@ -133,16 +135,14 @@ final class CreateVm extends VmChange {
         if (Files.isRegularFile(path) && Files.isReadable(path)) {
             return Optional.of(path);
         }
-        if (image.matches("[./~].*|[^:/]*|[^:]*\\.(qcow2|img|raw|iso)")) {
+        if (MachineCreation.isFileName(image)) {
             throw AccessFlags.unreadable("--image", image);
         }
         return Optional.empty();
     }
 
     private ObjectNode spec(@Nullable String source) {
-        boolean isTiny = VmImage.TINY.equals(source);
-        ObjectNode spec = Json.object().put("memory", isTiny ? "256Mi" : "1Gi");
-        spec.putArray("disks").addObject().put("name", KeptDisks.ROOT).put("size", isTiny ? "256Mi" : "10Gi");
+        ObjectNode spec = MachineCreation.defaults(source);
         if (source != null) {
             spec.set("image", Json.tree(new VmImage(source, checksum, pullSecret)));
         }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.store.ProjectVms;
-import net.statemesh.cli.store.VmView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +11,8 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import picocli.CommandLine.Mixin;
 
 /** {@code vms list}. */

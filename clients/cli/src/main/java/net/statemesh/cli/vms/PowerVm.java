@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.store.ProjectVms;
 import java.time.Instant;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmCost;
 import net.statemesh.machine.Json;
 
 /** {@code vms stop}, {@code vms start} and {@code vms restart}. */

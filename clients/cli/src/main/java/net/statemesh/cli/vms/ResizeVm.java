@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.store.KeptDisks;
-import net.statemesh.cli.store.ProjectVms;
 import java.util.List;
 import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.KeptDisks;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmCost;
 import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
 import picocli.CommandLine.Command;

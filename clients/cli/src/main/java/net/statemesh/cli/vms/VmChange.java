@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.store.ProjectVms;
-import net.statemesh.cli.store.VmView;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
@@ -11,6 +9,8 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.OutputOption;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import net.statemesh.machines.VmErrors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.store.ProjectVms;
-import net.statemesh.cli.store.VmView;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -12,6 +10,8 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.apps.RawTerminal;
 import net.statemesh.cli.client.RemoteCommand;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import net.statemesh.machines.VmErrors;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

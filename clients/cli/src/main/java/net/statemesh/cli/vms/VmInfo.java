@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.store.ProjectVms;
-import net.statemesh.cli.store.VmView;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,7 +10,8 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.OutputOption;
-import net.statemesh.cli.volumes.VolumeSnapshots;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import net.statemesh.cli.store.VolumeView;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -63,7 +62,7 @@ final class VmInfo extends VmVerb {
                                         ? ", on the volume " + disk.claim(name)
                                         : ", without a volume")));
         volumes.stream()
-                .flatMap(volume -> VolumeSnapshots.of(volume).stream())
+                .flatMap(volume -> volume.takenSnapshots().stream())
                 .distinct()
                 .forEach(snapshot -> facts.say("snapshot", snapshot));
     }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.store.ProjectVms;
-import net.statemesh.cli.store.VmView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +15,8 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.cli.client.RemoteCommand;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import net.statemesh.machine.SystemProgram;
 import net.statemesh.machines.VmErrors;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.store.ProjectVms;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.ProjectVms;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

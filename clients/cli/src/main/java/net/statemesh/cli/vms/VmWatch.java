@@ -3,8 +3,6 @@ package net.statemesh.cli.vms;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import net.statemesh.cli.store.ProjectVms;
-import net.statemesh.cli.store.VmView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -17,6 +15,8 @@ import net.statemesh.api.vm.VmStatus;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.ProjectVms;
+import net.statemesh.cli.store.VmView;
 import net.statemesh.machines.VmErrors;
 
 /** Waits until a virtual machine is running, stopped or failed, and shows its progress. An instance serves one wait. */

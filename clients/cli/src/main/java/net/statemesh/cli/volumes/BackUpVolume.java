@@ -1,15 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.store.VolumeErrors;
-import net.statemesh.cli.store.StoredCredentials;
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.cli.CliErrors;
@@ -17,6 +11,10 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.StoredCredentials;
+import net.statemesh.cli.store.VolumeErrors;
+import net.statemesh.cli.store.VolumeView;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,14 +93,15 @@ final class BackUpVolume extends VolumeVerb {
         StoredCredentials credentials = StoredCredentials.ofBackups(volumes);
         String key = BackupAccess.keyOf(url);
         Optional<BackupAccess> stored = credentials.find(key);
-        BackupAccess access = bucket.access(url, variables, stored);
+        BackupAccess access =
+                stored.filter(_ -> volumes.isZoneFolder(url)).orElseGet(() -> bucket.access(url, variables, stored));
         boolean areNew = !stored.equals(Optional.of(access));
         if (areNew) {
             credentials.put(key, access);
             console.progress("  using new credentials for " + url + " (access key " + access.accessKey() + ")");
         }
         warn(expiry(access));
-        String nonce = schedule(volumes, name, url, keep);
+        String nonce = volumes.scheduleBackups(name, url, keep);
         if (!wait.wanted()) {
             return;
         }
@@ -139,26 +138,6 @@ final class BackUpVolume extends VolumeVerb {
                                 ? "The backup settings and the stored credentials are unchanged."
                                 : "The zone tries again every 15 minutes."),
                 "statemesh volumes backup " + name + " --to " + url);
-    }
-
-    /**
-     * Enables daily backups, starts one now, and returns the nonce that its result will carry. A restored volume that writes to the folder it came from
-     * inherits the retention count, so that the default does not shorten the history.
-     */
-    static String schedule(ProjectVolumes volumes, String name, String url, @Nullable Integer keep) {
-        String nonce = UUID.randomUUID().toString();
-        volumes.changeSpec(name, (volume, spec) -> {
-            ObjectNode backup = spec.putObject("backup").put("url", url).put("nonce", nonce);
-            int inherited = volume.status().at("/restore/keep").asInt();
-            if (keep != null) {
-                backup.put("keep", keep);
-            } else if (inherited > 0
-                    && !volume.volume().at("/spec/backup").has("url")
-                    && volume.restoredFromUrl().equals(Optional.of(url))) {
-                backup.put("keep", inherited);
-            }
-        });
-        return nonce;
     }
 
     /** A warning if these credentials cannot last, or nothing. */

@@ -1,29 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.store.VolumeErrors;
-import net.statemesh.cli.store.StoredCredentials;
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import net.statemesh.api.Quantities;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.api.volume.RestoreStatus;
-import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiPaths;
-import net.statemesh.cli.client.TokenAccounts;
+import net.statemesh.cli.operation.restore.BackupSelection;
+import net.statemesh.cli.operation.restore.VolumeRestore;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.StoredCredentials;
+import net.statemesh.cli.store.VolumeErrors;
+import net.statemesh.cli.store.VolumeView;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -39,6 +35,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  statemesh volumes restore db-data",
             "  statemesh volumes restore old --snapshot db-data/before-upgrade",
+            "  statemesh volumes restore earlier --backup db-data --at 2026-12-24",
             "  statemesh volumes restore db-data --backup s3://backups/db --resume-backups"
         })
 final class RestoreVolume extends VolumeVerb {
@@ -57,7 +54,7 @@ final class RestoreVolume extends VolumeVerb {
             names = "--at",
             paramLabel = "BACKUP",
             description =
-                    "Name of the backup, or its beginning, such as 20261224 (default: the newest verified backup).")
+                    "Name of the backup, or its beginning, such as 20261224 or 2026-12-24 (default: the newest verified backup).")
     private String at = "";
 
     @Option(
@@ -94,7 +91,8 @@ final class RestoreVolume extends VolumeVerb {
         @Option(
                 names = "--backup",
                 paramLabel = "URL",
-                description = "Backup folder, written by this or any other zone.")
+                description =
+                        "Backup folder, written by this or any other zone, or the name of a volume that has backups.")
         @Nullable
         String backup;
     }
@@ -129,7 +127,7 @@ final class RestoreVolume extends VolumeVerb {
         VolumeView deleted = volumes.find(name);
         requireFreeName(volumes, deleted);
         List<VolumeView> others = volumes.deletedNamesakes(deleted);
-        ObjectNode claim = claim(volumes, deleted.name(), deleted.sizeBytes(), "");
+        ObjectNode claim = volumes.newClaim(deleted.name(), deleted.sizeBytes(), "");
         claim.withObject("/spec").put("volumeName", deleted.id());
         JsonNode made = volumes.api().create(ApiPaths.claims(volumes.project()), claim);
         if (!others.isEmpty()) {
@@ -179,128 +177,49 @@ final class RestoreVolume extends VolumeVerb {
 
     private void fromSnapshot(ProjectVolumes volumes, String typed) {
         String[] parts = (typed + "/").split("/", -1);
-        VolumeView source = volumes.find(parts[0]);
-        if (!source.takenSnapshots().contains(parts[1])) {
-            throw new StateMeshException(
-                    VolumeErrors.UNKNOWN,
-                    "--snapshot is '" + typed + "', but '" + parts[0] + "' has the snapshots " + source.takenSnapshots()
-                            + ".",
-                    "statemesh volumes snapshot " + parts[0]);
-        }
-        ObjectNode claim = claim(
-                volumes,
-                label("NAME", name),
-                VolumeNames.MIN_BYTES,
-                storageClass.isEmpty() ? source.storageClass() : storageClass);
-        claim.withObject("/metadata/annotations").put(VolumeNames.SOURCE, source.id() + "#" + parts[1]);
-        JsonNode made = volumes.api().create(ApiPaths.claims(volumes.project()), claim);
-        if (!wait.wanted()) {
+        JsonNode claim = session.console().perform(restore(volumes).fromSnapshot(parts[0], parts[1]));
+        if (wait.wanted()) {
+            conclude(volumes, awaitEnd(volumes, claim));
+        } else {
             reportVolume(volumes, name);
-            return;
         }
-        awaitStart(volumes, made);
-        conclude(volumes, awaitEnd(volumes, made));
     }
 
     private void fromBackup(ProjectVolumes volumes, String typed) {
-        Map<String, String> variables = session.environment().variables();
-        String url = BucketOptions.url("--backup", typed, variables);
-        String source = url + "#" + at;
-        List<VolumeView> all = volumes.all();
-        // The same command again follows a restore that is running, and can renew its credentials.
-        Optional<JsonNode> running = all.stream()
-                .filter(volume -> volume.name().equals(name) && volume.isRestoring(source, original))
-                .map(VolumeView::claim)
-                .findFirst();
-        Optional<ObjectNode> fresh = running.isPresent() ? Optional.empty() : Optional.of(backupClaim(volumes, source));
-        StoredCredentials backups = StoredCredentials.ofBackups(volumes);
-        StoredCredentials restores = StoredCredentials.ofRestores(volumes);
-        String key = BackupAccess.restoreKeyOf(name, url);
-        Optional<BackupAccess> stored = backups.find(BackupAccess.keyOf(url));
-        BackupAccess access = bucket.access(
-                url, variables, running.flatMap(_ -> restores.find(key)).or(() -> stored));
-        Set<String> finished = finishedRestores(all);
-        boolean isStored = stored.equals(Optional.of(access));
-        restores.removeIf(other -> other.equals(key) ? isStored : finished.contains(other));
-        if (!isStored) {
-            restores.put(key, access);
-        }
-        JsonNode claim = running.orElseGet(() -> create(volumes, fresh.orElseThrow()));
-        if (wait.wanted() || resumeBackups) {
-            awaitStart(volumes, claim);
-            // The credentials have now opened the folder.
-            if (backups.find(BackupAccess.keyOf(url)).isEmpty()) {
-                backups.put(BackupAccess.keyOf(url), access);
-            }
-        }
+        BackupSelection backup = typed.contains("/") ? inFolder(typed) : BackupSelection.ofVolume(volumes, typed, at);
+        String url = backup.url();
+        JsonNode claim = session.console()
+                .perform(restore(volumes)
+                        .fromBackup(
+                                backup, resumeBackups ? VolumeRestore.Backups.RESUME : VolumeRestore.Backups.INHERIT));
         if (resumeBackups) {
-            BackUpVolume.schedule(volumes, name, url, null);
-            warn(BackUpVolume.expiry(stored.orElse(access)));
+            StoredCredentials.ofBackups(volumes)
+                    .find(BackupAccess.keyOf(url))
+                    .map(BackUpVolume::expiry)
+                    .ifPresent(this::warn);
         }
         if (!wait.wanted()) {
             reportVolume(volumes, name);
             return;
         }
         VolumeView restored = awaitEnd(volumes, claim);
-        restores.removeIf(key::equals);
+        volumes.forgetRestoreCredentials(name);
         conclude(volumes, restored);
-        session.console()
-                .progress(
-                        restored.volume().at("/spec/backup").has("url")
-                                ? "  daily backups continue to " + url
-                                : "  " + name + " has no daily backups. To continue them: statemesh volumes backup "
-                                        + name + " --to " + url);
-    }
-
-    private JsonNode create(ProjectVolumes volumes, ObjectNode claim) {
-        try {
-            return volumes.api().create(ApiPaths.claims(volumes.project()), claim);
-        } catch (StateMeshException e) {
-            volumes.forgetRestoreCredentials(name);
-            throw e;
+        if (restored.backupUrl().isEmpty()) {
+            session.console()
+                    .progress("  " + name + " has no daily backups. To continue them: statemesh volumes backup " + name
+                            + " --to " + url);
         }
     }
 
-    /** Returns the credential keys of completed restores, which remain if no command waited for the end. */
-    private static Set<String> finishedRestores(List<VolumeView> all) {
-        return all.stream()
-                .filter(volume -> !volume.isDeleted()
-                        && !volume.text("/restore/completedAt").isEmpty())
-                .flatMap(volume ->
-                        volume.restoredFromUrl().map(url -> BackupAccess.restoreKeyOf(volume.name(), url)).stream())
-                .collect(Collectors.toSet());
+    private BackupSelection inFolder(String typed) {
+        Map<String, String> variables = session.environment().variables();
+        String url = BucketOptions.url("--backup", typed, variables);
+        return new BackupSelection(url, at, original, stored -> bucket.access(url, variables, stored));
     }
 
-    private ObjectNode backupClaim(ProjectVolumes volumes, String source) {
-        ObjectNode claim = claim(volumes, label("NAME", name), VolumeNames.MIN_BYTES, storageClass);
-        ObjectNode annotations = claim.withObject("/metadata/annotations").put(VolumeNames.SOURCE, source);
-        if (!original.isEmpty()) {
-            annotations.put(VolumeNames.SOURCE_VOLUME, original);
-        }
-        return claim;
-    }
-
-    /** Purges the new volume if the zone refuses the restore. After a timeout, it stays. */
-    private void awaitStart(ProjectVolumes volumes, JsonNode claim) {
-        List<String> suspicion = storageClass.isEmpty()
-                ? List.of()
-                : List.of("check that '" + storageClass + "' is one of StateMesh's storage classes");
-        VolumeView started = volumes.watch(
-                        claim,
-                        wait.timeout(),
-                        volume -> !volume.phase().equals("Pending")
-                                || !volume.trouble().isEmpty())
-                .orElseThrow(() -> ProjectVolumes.timedOut(claim, wait.timeout(), "created", suspicion));
-        if (started.phase().equals("Pending")) {
-            volumes.delete(started, true);
-            throw new StateMeshException(
-                    VolumeErrors.REFUSED, "'" + name + "' cannot be restored: " + started.trouble() + ".");
-        }
-        session.console()
-                .progress("restoring " + name + " from "
-                        + started.text("/restore/source").replaceFirst(".*#", "")
-                        + "; applications can already use it");
-        warn(started.text("/restore/warning"));
+    private VolumeRestore restore(ProjectVolumes volumes) {
+        return new VolumeRestore(volumes, name, storageClass, wait.waiting());
     }
 
     private VolumeView awaitEnd(ProjectVolumes volumes, JsonNode claim) {
@@ -325,7 +244,9 @@ final class RestoreVolume extends VolumeVerb {
                     VolumeErrors.INCOMPLETE,
                     "The volume '" + name + "' was restored except for " + Sizes.binary(missingBytes)
                             + ", because objects of the backup are missing or corrupt.",
-                    VolumeInfo.missingRanges(restored).stream().limit(MAX_RANGES_SHOWN).toList(),
+                    VolumeInfo.missingRanges(restored).stream()
+                            .limit(MAX_RANGES_SHOWN)
+                            .toList(),
                     List.of(
                             "statemesh volumes info " + name,
                             "find the affected files in a container: grep -rl " + RestoreStatus.LOST_DATA + " /PATH",
@@ -334,24 +255,5 @@ final class RestoreVolume extends VolumeVerb {
         reportVolume(volumes, name);
         session.console()
                 .done("restored  " + name + "; to use it: statemesh apps deploy APP --volume " + name + ":/PATH");
-    }
-
-    static ObjectNode claim(ProjectVolumes volumes, String name, long bytes, String storageClass) {
-        if (volumes.all().stream()
-                .anyMatch(volume -> !volume.isDeleted() && volume.name().equals(name))) {
-            throw new StateMeshException(
-                    VolumeErrors.IN_USE,
-                    "The volume '" + name + "' already exists, and a restore never overwrites a volume.",
-                    "restore under another name",
-                    "statemesh volumes delete " + name);
-        }
-        ObjectNode claim = TokenAccounts.object("v1", "PersistentVolumeClaim", name);
-        claim.withArray("/spec/accessModes").add("ReadWriteOnce");
-        claim.withObject("/spec/resources/requests")
-                .put("storage", Quantities.ofBytes(bytes).toString());
-        if (!storageClass.isEmpty()) {
-            claim.withObject("/spec").put("storageClassName", storageClass);
-        }
-        return claim;
     }
 }

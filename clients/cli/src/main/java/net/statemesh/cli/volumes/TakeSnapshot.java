@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.store.VolumeErrors;
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeView;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.stream.Stream;
-import net.statemesh.api.error.StateMeshException;
-import net.statemesh.api.volume.VolumeSpec;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.operation.restore.Snapshots;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.ProjectVolumes;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -41,9 +36,8 @@ final class TakeSnapshot extends VolumeVerb {
 
     @Override
     void run(ProjectVolumes volumes, Console console) {
-        volumes.changeSpec(name, (volume, spec) -> add(volume, snapshot, spec));
+        console.perform(new Snapshots(volumes).take(name, snapshot, wait.waiting()));
         if (wait.wanted()) {
-            new VolumeSnapshots(volumes).awaitTaken(name, snapshot, wait.timeout());
             console.done("took a snapshot of " + name + "; to restore it: statemesh volumes restore NEW --snapshot "
                     + name + "/" + snapshot);
         }
@@ -52,27 +46,5 @@ final class TakeSnapshot extends VolumeVerb {
         } else {
             console.result(snapshot);
         }
-    }
-
-    /** Adds a snapshot to a patch of the volume's spec. */
-    static void add(VolumeView volume, String snapshot, ObjectNode spec) {
-        String name = volume.name();
-        String remove = "statemesh volumes delete " + name + " --snapshot ";
-        if (volume.wantedSnapshots().contains(snapshot)
-                || volume.takenSnapshots().contains(snapshot)) {
-            throw new StateMeshException(
-                    VolumeErrors.IN_USE,
-                    "'" + name + "' already has a snapshot '" + snapshot + "'.",
-                    "choose another name",
-                    remove + snapshot);
-        }
-        if (volume.wantedSnapshots().size() >= VolumeSpec.MAX_SNAPSHOTS) {
-            throw new StateMeshException(
-                    VolumeErrors.REFUSED,
-                    "'" + name + "' has " + VolumeSpec.MAX_SNAPSHOTS + " snapshots, which is the limit.",
-                    remove + volume.wantedSnapshots().getFirst());
-        }
-        Stream.concat(volume.wantedSnapshots().stream(), Stream.of(label("SNAPSHOT", snapshot)))
-                .forEach(spec.putArray("snapshots")::add);
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +9,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 
 /** Waits for a backup or a restore, and shows its progress. */
 final class TransferWatch {
@@ -23,7 +23,11 @@ final class TransferWatch {
         static Optional<Step> ofRestore(VolumeView volume) {
             return Optional.ofNullable(volume.status().get("restore"))
                     .filter(_ -> !volume.text("/source").isEmpty())
-                    .map(restore -> new Step("restoring", restore.path("doneBytes").asLong(), restore.path("totalBytes").asLong(), volume.text("/message")));
+                    .map(restore -> new Step(
+                            "restoring",
+                            restore.path("doneBytes").asLong(),
+                            restore.path("totalBytes").asLong(),
+                            volume.text("/message")));
         }
 
         long percent() {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +13,8 @@ import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 import picocli.CommandLine.Parameters;
 
 /** {@code volumes info}. */
@@ -122,12 +122,12 @@ final class VolumeInfo extends VolumeVerb {
 
     /** One line for each range that the restore could not fetch. */
     static List<String> missingRanges(VolumeView volume) {
-        return volume.status().at("/restore/missing")
+        return volume.status()
+                .at("/restore/missing")
                 .valueStream()
                 .map(range -> Sizes.binary(range.path("lengthBytes").asLong()) + " at byte "
                         + range.path("offsetBytes").asLong() + ": "
                         + range.path("object").asText())
                 .toList();
     }
-
 }

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.api.Hostnames;
-import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.ProjectVolumes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -47,14 +44,5 @@ abstract class VolumeVerb extends ProjectVerb {
         boolean isGiven =
                 command != null && command.commandLine().getParseResult().hasMatchedOption("--timeout");
         return new TransferWatch(volumes, session.console(), wait.timeout(), isGiven);
-    }
-
-    static String label(String what, String name) {
-        if (!Hostnames.isDnsLabel(name)) {
-            throw new StateMeshException(
-                    CliErrors.USAGE,
-                    what + " is '" + name + "': it must consist of a-z, 0-9 and '-', and have at most 63 characters.");
-        }
-        return name;
     }
 }

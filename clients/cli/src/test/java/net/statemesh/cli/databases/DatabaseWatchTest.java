@@ -3,8 +3,6 @@ package net.statemesh.cli.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
@@ -17,6 +15,8 @@ import java.time.Duration;
 import net.statemesh.api.Reason;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.Kubeconfig;
+import net.statemesh.cli.store.DatabaseView;
+import net.statemesh.cli.store.ProjectDatabases;
 import net.statemesh.machine.Json;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package net.statemesh.cli.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import net.statemesh.cli.store.DatabaseView;
 import net.statemesh.machine.Json;
 import org.junit.jupiter.api.Test;
 

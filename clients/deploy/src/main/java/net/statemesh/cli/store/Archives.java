@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.store;
 
-import net.statemesh.cli.store.ProjectDatabases;
-import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.error.StateMeshException;
@@ -67,16 +64,10 @@ public record Archives(ProjectDatabases databases) {
 
     public static StateMeshException none(DatabaseView database) {
         String name = database.name();
-        if (database.spec().engine() == DatabaseEngine.REDIS) {
-            return new StateMeshException(
-                    DatabaseErrors.NOT_FOUND,
-                    "The database '" + name + "' runs Redis, which has no backup archive.",
-                    "statemesh volumes backup " + DatabaseNames.server(name) + " --to s3://BUCKET/FOLDER");
-        }
         return new StateMeshException(
                 DatabaseErrors.NOT_FOUND,
                 "The database '" + name + "' has no backups.",
-                database.spec().archives()
+                database.spec().backups().enabled()
                         ? "statemesh databases info " + name
                         : "statemesh databases update " + name + " --backups");
     }

@@ -2,10 +2,12 @@
 package net.statemesh.cli.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import net.statemesh.api.Quantities;
 import net.statemesh.api.Reason;
 import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.database.DatabaseStatus;
@@ -29,6 +31,18 @@ public record DatabaseView(JsonNode document) {
         return document.has("status")
                 ? Json.standard().convertValue(document.path("status"), DatabaseStatus.class)
                 : DatabaseStatus.NEW;
+    }
+
+    /** The size of the volume, or 0 until it is provisioned. */
+    public long provisionedBytes() {
+        return Objects.requireNonNullElse(status().volumeBytes(), 0L);
+    }
+
+    /** The size that is charged. It exceeds that of the spec if the volume itself was resized. */
+    public Quantity size() {
+        return provisionedBytes() > Quantities.bytes(spec().size())
+                ? Quantities.ofBytes(provisionedBytes())
+                : spec().size();
     }
 
     public Optional<DatabaseStatus.Backups> backups() {
@@ -88,5 +102,4 @@ public record DatabaseView(JsonNode document) {
     public String engine() {
         return (spec().engine().word() + " " + Objects.toString(status().version(), "")).strip();
     }
-
 }

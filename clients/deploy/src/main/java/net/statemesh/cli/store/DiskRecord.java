@@ -12,7 +12,6 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.vm.VirtualMachine;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.api.volume.VolumeNames;
-import net.statemesh.cli.store.VolumeView;
 import net.statemesh.machine.Json;
 
 /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.store;
 
-import net.statemesh.cli.store.DiskRecord;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -16,7 +15,6 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.vm.VmDisk;
 import net.statemesh.cli.CliErrors;
-import net.statemesh.cli.store.VolumeView;
 import net.statemesh.machines.VmErrors;
 
 /**
@@ -53,6 +51,10 @@ public record KeptDisks(String machine, List<VolumeView> volumes, Map<String, St
                     .distinct()
                     .forEach(disk -> disks.addObject().put("name", disk));
         });
+    }
+
+    public boolean hasRoot() {
+        return volumes.stream().anyMatch(this::isRoot);
     }
 
     /** Throws if a machine that starts from an image would take the place of a root volume. */

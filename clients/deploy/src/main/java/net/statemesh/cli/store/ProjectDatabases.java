@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.store;
 
-import net.statemesh.cli.store.DatabaseView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
@@ -11,9 +10,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.database.DatabaseSpec;
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.validation.DatabaseValidation;
-import net.statemesh.api.validation.Violation;
 import net.statemesh.cli.application.DatabaseErrors;
 import net.statemesh.cli.application.Databases;
 import net.statemesh.cli.application.Projects;
@@ -26,6 +23,10 @@ import net.statemesh.machine.Json;
 public record ProjectDatabases(ApiClient api, String project) {
     public Databases lookup() {
         return new Databases(api, project);
+    }
+
+    public ProjectVolumes volumes() {
+        return new ProjectVolumes(api, project);
     }
 
     public List<DatabaseView> all() {
@@ -83,14 +84,7 @@ public record ProjectDatabases(ApiClient api, String project) {
 
     public static DatabaseSpec validated(String name, JsonNode document) {
         DatabaseSpec spec = Json.standard().convertValue(document, DatabaseSpec.class);
-        List<Violation> violations = DatabaseValidation.check(name, spec);
-        if (!violations.isEmpty()) {
-            throw new StateMeshException(
-                    DatabaseErrors.INVALID,
-                    violations.getFirst().sentence() + ".",
-                    violations.stream().skip(1).map(Violation::sentence).toList(),
-                    List.of());
-        }
+        InvalidFields.requireNone(DatabaseErrors.INVALID, DatabaseValidation.check(name, spec));
         return spec;
     }
 }

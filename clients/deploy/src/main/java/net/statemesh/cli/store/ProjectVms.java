@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.store;
 
-import net.statemesh.cli.store.VmView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -22,16 +21,14 @@ import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.api.vm.VmStatus;
 import net.statemesh.cli.Environment;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.application.ZoneLookup;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.client.RemoteCommand;
-import net.statemesh.cli.application.DeployListener;
-import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.text.Nearest;
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeView;
 import net.statemesh.daemon.Retry;
 import net.statemesh.machine.Json;
 import net.statemesh.machines.VmErrors;
@@ -178,13 +175,7 @@ public record ProjectVms(ApiClient api, String project) {
                     .build();
             violations = ApplicationValidation.check(name, routes, ZoneLookup.settings(api), HostOwners.UNKNOWN);
         }
-        if (!violations.isEmpty()) {
-            throw new StateMeshException(
-                    VmErrors.INVALID,
-                    violations.getFirst().sentence() + ".",
-                    violations.stream().skip(1).map(Violation::sentence).toList(),
-                    List.of());
-        }
+        InvalidFields.requireNone(VmErrors.INVALID, violations);
     }
 
     /** Runs a command in the machine's pod, outside the guest. */

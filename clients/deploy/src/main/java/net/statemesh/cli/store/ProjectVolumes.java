@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.store;
 
-import net.statemesh.cli.store.VolumeView;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -14,22 +13,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.api.Hostnames;
 import net.statemesh.api.Labels;
+import net.statemesh.api.Quantities;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.api.volume.ZoneBackups;
+import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.application.VolumeClaims;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.client.TokenAccounts;
+import org.jspecify.annotations.Nullable;
 
 /** Manages a project's volumes through their claims and Volume resources. */
 public record ProjectVolumes(ApiClient api, String project) {
@@ -124,6 +131,26 @@ public record ProjectVolumes(ApiClient api, String project) {
         return found;
     }
 
+    /** Returns the claim for a restore without creating it, and throws if the name is taken. */
+    public ObjectNode newClaim(String name, long bytes, String storageClass) {
+        if (all().stream()
+                .anyMatch(volume -> !volume.isDeleted() && volume.name().equals(name))) {
+            throw new StateMeshException(
+                    VolumeErrors.IN_USE,
+                    "The volume '" + name + "' already exists, and a restore never overwrites a volume.",
+                    "restore under another name",
+                    "statemesh volumes delete " + name);
+        }
+        ObjectNode claim = TokenAccounts.object("v1", "PersistentVolumeClaim", name);
+        claim.withArray("/spec/accessModes").add("ReadWriteOnce");
+        claim.withObject("/spec/resources/requests")
+                .put("storage", Quantities.ofBytes(bytes).toString());
+        if (!storageClass.isEmpty()) {
+            claim.withObject("/spec").put("storageClassName", storageClass);
+        }
+        return claim;
+    }
+
     /** Patches the current spec. {@code change} runs again after each conflict. */
     public void changeSpec(String name, BiConsumer<VolumeView, ObjectNode> change) {
         Conflicts.retry(() -> {
@@ -133,6 +160,40 @@ public record ProjectVolumes(ApiClient api, String project) {
             change.accept(now, patch.putObject("spec"));
             return api.mergePatch(ApiPaths.volumes(project) + "/" + now.id(), patch);
         });
+    }
+
+    /**
+     * Enables daily backups, starts one now, and returns the nonce that its result will carry. A restored volume that writes to the folder it came from
+     * inherits the retention count, so that the default does not shorten the history.
+     */
+    public String scheduleBackups(String name, String url, @Nullable Integer keep) {
+        String nonce = UUID.randomUUID().toString();
+        changeSpec(name, (volume, spec) -> {
+            ObjectNode backup = spec.putObject("backup").put("url", url).put("nonce", nonce);
+            int inherited = volume.status().at("/restore/keep").asInt();
+            if (keep != null) {
+                backup.put("keep", keep);
+            } else if (inherited > 0
+                    && !volume.volume().at("/spec/backup").has("url")
+                    && volume.restoredFromUrl().equals(Optional.of(url))) {
+                backup.put("keep", inherited);
+            }
+        });
+        return nonce;
+    }
+
+    /** Returns the URLs of the Buckets that hold the zone's backups of volumes, by name. */
+    public Map<String, String> zoneBackupFolders() {
+        return items(Dependent.Kind.BUCKET.path(project) + "?labelSelector=" + ApiPaths.encode(ZoneBackups.LABEL))
+                .filter(bucket -> bucket.at("/status/url").isTextual())
+                .collect(Collectors.toMap(
+                        bucket -> bucket.at("/metadata/name").asText(),
+                        bucket -> bucket.at("/status/url").asText()));
+    }
+
+    /** Whether the zone provides the folder and its credentials, which a client must then not replace. */
+    public boolean isZoneFolder(String url) {
+        return zoneBackupFolders().values().stream().anyMatch(bucket -> (url + "/").startsWith(bucket + "/"));
     }
 
     /** Waits for a state, or throws. {@code doing} completes the message "The volume is not … after 5 s". */
@@ -216,5 +277,15 @@ public record ProjectVolumes(ApiClient api, String project) {
 
     public String claimPath(String name) {
         return ApiPaths.claims(project) + "/" + name;
+    }
+
+    /** Returns the name of a new volume or snapshot, or throws if it is invalid. */
+    public static String validName(String what, String name) {
+        if (!Hostnames.isDnsLabel(name)) {
+            throw new StateMeshException(
+                    CliErrors.USAGE,
+                    what + " is '" + name + "': it must consist of a-z, 0-9 and '-', and have at most 63 characters.");
+        }
+        return name;
     }
 }

@@ -58,6 +58,20 @@ public record VolumeView(JsonNode claim, JsonNode volume) {
         return status().path("wantedCopies").asInt() == 0 ? "-" : whole + "/" + text("/wantedCopies");
     }
 
+    /** The folder of the daily backups, or nothing. */
+    public String backupUrl() {
+        return volume.at("/spec/backup/url").asText();
+    }
+
+    public int backupsKept() {
+        return volume.at("/spec/backup/keep").asInt();
+    }
+
+    /** The names of the backups in {@link #backupUrl}, oldest first. */
+    public List<String> backups() {
+        return status().at("/backup/names").valueStream().map(JsonNode::asText).toList();
+    }
+
     public String provenAt() {
         return text("/backup/provenAt");
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.vms;
+package net.statemesh.cli.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

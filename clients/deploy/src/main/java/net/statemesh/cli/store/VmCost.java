@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.vms;
+package net.statemesh.cli.store;
 
-import net.statemesh.cli.store.ProjectVms;
 import java.util.List;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpec;
@@ -10,28 +9,27 @@ import net.statemesh.api.application.Mounts;
 import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmSpec;
-import net.statemesh.cli.billing.CostEstimate;
-import net.statemesh.cli.output.Console;
+import net.statemesh.cli.application.DeployListener;
 
-/** Refuses a change of a virtual machine that the project's spend limit does not cover, and warns if its funds do not. */
-record VmCost(ProjectVms machines, Console console) {
-    /** @param kept the disks that exist, and so are charged already */
-    void admitNew(VmSpec spec, List<VmDisk> kept) {
+/** Refuses a change of a virtual machine that the project's quota or spend limit does not cover, and warns if its funds do not. */
+public record VmCost(ProjectVms machines, DeployListener listener) {
+    /** The disks in {@code kept} exist, and so are charged already. */
+    public void admitNew(VmSpec spec, List<VmDisk> kept) {
         admit(application(spec, kept, true), spec);
     }
 
-    void admitChange(VmSpec before, VmSpec after) {
+    public void admitChange(VmSpec before, VmSpec after) {
         admit(application(before, before.disks(), before.stopped()), after);
     }
 
     private void admit(ApplicationSpec before, VmSpec after) {
-        new CostEstimate(machines.api(), machines.project())
+        new Expenses(machines.api(), machines.project())
                 .admit(List.of(before), List.of(application(after, after.disks(), after.stopped())))
-                .ifPresent(warning -> console.progress("  ! " + warning));
+                .ifPresent(warning -> listener.progress("  ! " + warning));
     }
 
     /** Returns the parts of the machine's Application that have a price. */
-    static ApplicationSpec application(VmSpec spec, List<VmDisk> disks, boolean stopped) {
+    public static ApplicationSpec application(VmSpec spec, List<VmDisk> disks, boolean stopped) {
         return ApplicationSpec.of(
                         ContainerSpec.of(RunnerPod.CONTAINER, "runner").withResources(RunnerPod.resources(spec)))
                 .volumes(disks.stream()
