@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.store.VolumeErrors;
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeView;
 import java.util.List;
 import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.error.StateMeshException;
@@ -12,8 +9,13 @@ import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.operation.Operation;
+import net.statemesh.cli.operation.restore.Snapshots;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeErrors;
+import net.statemesh.cli.store.VolumeView;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -93,15 +95,9 @@ final class DeleteVolume extends VolumeVerb {
     }
 
     private void deleteSnapshot(ProjectVolumes volumes, String which) {
-        if (!volumes.findOwn(name).wantedSnapshots().contains(which)) {
-            throw new StateMeshException(
-                    VolumeErrors.UNKNOWN,
-                    "'" + name + "' has no snapshot '" + which + "'.",
-                    "statemesh volumes info " + name);
-        }
-        if (confirmation.given(session, "Delete the snapshot '" + which + "' of '" + name + "' permanently?")) {
-            new VolumeSnapshots(volumes).remove(name, which);
-            session.console().done("deleted  snapshot " + name + "/" + which);
+        Operation<String> deletion = new Snapshots(volumes).delete(name, which);
+        if (confirmation.given(session, deletion.plan())) {
+            deletion.run(session.console());
             output.print(
                     session.console(),
                     which,
