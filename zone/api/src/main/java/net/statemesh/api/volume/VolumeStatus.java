@@ -64,6 +64,9 @@ public record VolumeStatus(
         @JsonPropertyDescription(
                 "The part of storedBytes that only snapshots need. It counts against the project's storage quota.")
         long snapshotBytes) {
+    /** The beginning of the message when too few nodes have the disk space for a new volume. */
+    public static final String NEEDS_SPACE = "it needs free space on ";
+
     /** A summary of a volume's health. */
     public enum Phase {
         @JsonProperty("Pending")

@@ -40,6 +40,9 @@ final class VolumeRoles {
                         rule(ApiGroup.GROUP, "volumes/status", "update"),
                         rule(ApiGroup.GROUP, "projects", "list", "watch"),
                         rule(ApiGroup.GROUP, "filesystems", "list", "watch", "create", "update"),
+                        // to find the object server of a backup in the zone
+                        rule(ApiGroup.GROUP, "buckets", "list"),
+                        rule("", "pods", "list"),
                         rule("", "persistentvolumeclaims", "list", "watch", "update"),
                         rule("", "resourcequotas", "list", "watch", "create"),
                         named(rule("", "resourcequotas", "update", "delete"), SystemNames.SNAPSHOT_QUOTA),

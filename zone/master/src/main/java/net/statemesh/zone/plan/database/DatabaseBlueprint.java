@@ -38,6 +38,7 @@ import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.database.DatabaseSpec;
+import net.statemesh.api.database.InheritedBackups;
 import net.statemesh.databases.declaration.AgentContract;
 import net.statemesh.databases.declaration.Declaration;
 import net.statemesh.machine.Json;
@@ -141,10 +142,18 @@ record DatabaseBlueprint(DatabaseObservation seen) {
     Optional<DatabaseStep> secret(String name, Map<String, String> entries) {
         Secret present = seen.project().secret(name).orElse(null);
         Map<String, String> data = SecretData.encode(entries);
-        return present != null && seen.isPart(present) && data.equals(present.getData())
+        Map<String, String> annotations = name.equals(seen.archive())
+                ? Map.of(InheritedBackups.ANNOTATION, Json.text(seen.spec().backups()))
+                : Map.of();
+        return present != null
+                        && seen.isPart(present)
+                        && data.equals(present.getData())
+                        && ObjectMetadata.annotations(present).entrySet().containsAll(annotations.entrySet())
                 ? Optional.empty()
                 : Optional.of(new DatabaseStep.Write(new SecretBuilder()
-                        .withMetadata(metadata(name, present).build())
+                        .withMetadata(metadata(name, present)
+                                .addToAnnotations(annotations)
+                                .build())
                         .withData(data)
                         .build()));
     }

@@ -17,11 +17,16 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.StatusConditions;
 import net.statemesh.api.application.Absent;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.database.Database;
+import net.statemesh.api.database.DatabaseEngine;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.database.DatabaseStatus;
 import net.statemesh.api.database.DatabaseStatus.Phase;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.api.volume.VolumeStatus;
+import net.statemesh.api.volume.ZoneBackups;
 import net.statemesh.databases.declaration.Status;
 import net.statemesh.zone.image.ServiceImages;
 import net.statemesh.zone.plan.Conditions;
@@ -33,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class StatusDraft {
     /** A bucket that takes longer than this to become ready is reported as a problem. */
     private static final Duration MAX_BUCKET_WAIT = Duration.ofMinutes(3);
+
+    /** Nodes that have just started their storage service report their free space within this time. */
+    private static final Duration MAX_NODE_WAIT = Duration.ofSeconds(15);
 
     private static final List<String> ARCHIVE_PROBLEMS =
             List.of(Reason.ARCHIVE_FAILING, Reason.BACKUP_FAILED, Reason.ARCHIVE_GAP);
@@ -57,6 +65,10 @@ final class StatusDraft {
         this.passwordNonce = before.passwordNonce();
         this.archiveUrl = before.backups() == null ? null : before.backups().url();
         seen.report().map(AgentReports::warnings).ifPresent(notices::addAll);
+        redisBucket()
+                .flatMap(ZoneBackups::obstacle)
+                .ifPresent(cause ->
+                        notices.add(new Obstacle(Reason.BACKUP_FAILED, "The database has no backups. " + cause)));
     }
 
     void pin(DatabaseStatus.Server chosen) {
@@ -247,11 +259,27 @@ final class StatusDraft {
     }
 
     private Blocked withoutAgent() {
+        Optional<String> shortage = lackOfSpace();
+        if (shortage.isPresent()) {
+            return Blocked.failed(
+                    Reason.VOLUME_NOT_MOUNTED,
+                    "The volume " + seen.server() + " cannot be created: " + shortage.get() + ".");
+        }
         return Optional.ofNullable(seen.application())
                 .flatMap(ServerBlueprint::problemOf)
                 .map(problem -> Blocked.waiting(
                         problem.reason(), "The server " + seen.server() + " is not running: " + problem.message()))
                 .orElseGet(() -> Blocked.waiting(Reason.DATABASE_UNAVAILABLE, "The server is starting."));
+    }
+
+    /** Returns the volume controller's explanation if no nodes have the disk space for a new volume. */
+    private Optional<String> lackOfSpace() {
+        return Optional.ofNullable(seen.claim())
+                .filter(claim -> Instant.parse(claim.getMetadata().getCreationTimestamp())
+                        .plus(MAX_NODE_WAIT)
+                        .isBefore(seen.now()))
+                .map(claim -> ObjectMetadata.annotations(claim).get(VolumeNames.WAITS_FOR))
+                .filter(message -> message.contains(VolumeStatus.NEEDS_SPACE));
     }
 
     /** Returns why a ready server does not follow the spec. */
@@ -305,8 +333,13 @@ final class StatusDraft {
 
     private DatabaseStatus.@Nullable Backups backups() {
         DatabaseStatus.Backups last = before.backups();
-        if (!seen.spec().archives()) {
+        if (!seen.spec().backups().enabled()) {
             return last;
+        }
+        if (!seen.spec().archives()) {
+            // The backups of Redis are those of its volume, whose status lists them.
+            String url = redisBucket().map(bucket -> bucket.state().url()).orElse(archiveUrl);
+            return new DatabaseStatus.Backups(seen.archive(), url, List.of(), List.of(), null, "", "");
         }
         return seen.report()
                 .map(report -> report.server().archive())
@@ -314,6 +347,13 @@ final class StatusDraft {
                 .or(() -> Optional.ofNullable(last).filter(known -> Objects.equals(known.url(), archiveUrl)))
                 .orElseGet(() ->
                         new DatabaseStatus.Backups(seen.archive(), archiveUrl, List.of(), List.of(), null, "", ""));
+    }
+
+    private Optional<Bucket> redisBucket() {
+        return seen.spec().engine() == DatabaseEngine.REDIS
+                        && seen.spec().backups().enabled()
+                ? seen.project().bucket(seen.archive())
+                : Optional.empty();
     }
 
     private Optional<Long> provisionedBytes() {
