@@ -38,6 +38,7 @@ record Sources(ZoneObjects objects, Storage storage, Bucket.Opener buckets) {
         if (parts[0].contains("/")) {
             String url = parts[0];
             Repository repository = repository(
+                    project,
                     url,
                     objects.secret(project, BackupAccess.RESTORE_SECRET, BackupAccess.restoreKeyOf(claim, url))
                             .or(() -> storedAccess(project, url)),
@@ -71,14 +72,15 @@ record Sources(ZoneObjects objects, Storage storage, Bucket.Opener buckets) {
 
     /** Opens a folder for writing backups. */
     Repository repository(String project, String url) throws IOException {
-        return repository(url, storedAccess(project, url), true);
+        return repository(project, url, storedAccess(project, url), true);
     }
 
     private Optional<byte[]> storedAccess(String project, String url) {
         return objects.secret(project, BackupAccess.SECRET, BackupAccess.keyOf(url));
     }
 
-    private Repository repository(String url, Optional<byte[]> credentials, boolean mayBegin) throws IOException {
+    private Repository repository(String project, String url, Optional<byte[]> credentials, boolean mayBegin)
+            throws IOException {
         byte[] json = credentials.orElseThrow(
                 () -> new IOException(
                         "the project has no credentials for " + url
@@ -90,7 +92,8 @@ record Sources(ZoneObjects objects, Storage storage, Bucket.Opener buckets) {
             // The parser's message would quote the credentials.
             throw new IOException("the stored credentials for " + url + " are not valid JSON: set them again");
         }
-        return Repository.open(buckets.open(url, access), access.passphrase(), mayBegin);
+        return Repository.open(
+                ZoneFolder.open(objects.client, project, url, access, buckets), access.passphrase(), mayBegin);
     }
 
     String key(String volume) throws IOException {

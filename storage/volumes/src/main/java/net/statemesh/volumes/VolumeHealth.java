@@ -119,7 +119,7 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
                                 && zone.hosts().size()
                                                 - placement.refusals(state).size()
                                         < 2
-                        ? "it needs free space on two nodes: " + known + ". Request a smaller size, or add a node. "
+                        ? VolumeStatus.NEEDS_SPACE + "two nodes: " + known + ". Request a smaller size, or add a node. "
                                 + PURGE_ADVICE
                         : "";
             case UNAVAILABLE ->
@@ -144,7 +144,7 @@ record VolumeHealth(VolumeState state, View zone, CopyPlacement placement) {
             boolean onlyUnvouchedFit = state.copies().placed().isEmpty()
                     && !placement.hasVouchedCandidate(state)
                     && zone.hosts().stream().anyMatch(host -> !host.isVouched());
-            return onlyUnvouchedFit ? "it needs free space on a vouched node" : "";
+            return onlyUnvouchedFit ? VolumeStatus.NEEDS_SPACE + "a vouched node" : "";
         }
         if (lacksVouchedReplica()) {
             return "no replica on a vouched node is in sync, and every write must reach a vouched node";

@@ -14,6 +14,7 @@ import net.statemesh.machine.Parts;
 import net.statemesh.zone.application.ApplicationController;
 import net.statemesh.zone.application.Replacements;
 import net.statemesh.zone.autoscale.AutoscaleController;
+import net.statemesh.zone.backup.BackupController;
 import net.statemesh.zone.binding.Bindings;
 import net.statemesh.zone.binding.SchedulingController;
 import net.statemesh.zone.bucket.BucketController;
@@ -167,6 +168,7 @@ final class Controllers implements AutoCloseable {
         view.settings().onChange(gateways::judgeAll);
         parts.keep(new AutoscaleController(guarded, cache, events, clock));
         parts.keep(new RunController(guarded, cache, view.settings(), nodes::life, events, clock));
+        parts.keep(new BackupController(guarded, cache, events));
         parts.keep(new VmController(guarded, cache, events));
         Retention retention = new Retention(guarded, cache, clock);
         parts.keep(new DeletedStoreController(retention));

@@ -28,7 +28,7 @@ public final class ServicePermissions {
                 Roles.rule("", "secrets", "get", "list", "create", "update", "delete"),
                 Roles.rule("", "persistentvolumeclaims", "delete"),
                 // to purge the volumes of deleted stores, and those of a virtual machine whose image was rejected
-                Roles.rule(ApiGroup.GROUP, "volumes", "patch"));
+                Roles.rule(ApiGroup.GROUP, "volumes", "get", "patch"));
     }
 
     /** Reads a Secret of a project, and binds the role when that is first necessary. */
