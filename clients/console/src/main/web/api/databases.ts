@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import type { Fields } from "../core/deploy";
 import { quantity } from "../core/format";
 import { Problem } from "../core/problem";
 import type { RecoveryWindow } from "../core/recovery";
@@ -65,17 +64,12 @@ export const sizeOf = ({ size = "2Gi", cpu = "100m", memory = "512Mi" }: Partial
   memory: `${memory}`,
 });
 
-/** The API server would accept a size that is too small, and the database would then fail. */
-export function checkedSize(fields: Fields, leastStorage = "1Gi"): DatabaseSize {
-  const wanted = sizeOf(fields);
-  for (const [label, value, least] of [
-    ["Storage", wanted.size, leastStorage],
-    ["CPU", wanted.cpu, "10m"],
-    ["Memory", wanted.memory, "256Mi"],
-  ]) {
-    if (quantity(value) < quantity(least)) throw new Problem(`${label} is '${value}', but must be ${least} or more.`);
-  }
-  return wanted;
+/** Like sizeOf, but with the size of a volume that has grown beyond the spec. */
+export function presentSize({ spec, status }: Database): DatabaseSize {
+  const wanted = sizeOf(spec);
+  const mebibytes = Math.floor((status?.volumeBytes ?? 0) / 2 ** 20);
+  if (mebibytes <= Math.ceil(quantity(wanted.size) / 2 ** 20)) return wanted;
+  return { ...wanted, size: mebibytes % 1024 === 0 ? `${mebibytes / 1024}Gi` : `${mebibytes}Mi` };
 }
 
 /** Starts an action, which the zone does once for each new value of its field. */

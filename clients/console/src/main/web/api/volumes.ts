@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-import { bytes, quantity } from "../core/format";
 import { Problem } from "../core/problem";
-import { change, kubePath, list, patch, remove } from "./kube";
+import { kubePath, list, patch, remove } from "./kube";
 import type { Application, Claim, Pod, VirtualMachine, Volume } from "./resources";
 
 /** Claims that several nodes may mount are file systems. */
@@ -13,23 +12,6 @@ const claimOf = (machine: VirtualMachine, disk: VirtualMachine["spec"]["disks"][
 /** The machine that has a claim as one of its disks. */
 export const machineOf = (claim: Claim, machines: VirtualMachine[]) =>
   machines.find((machine) => machine.spec.disks.some((disk) => claimOf(machine, disk) === claim.metadata.name));
-
-/** A guest sees more space only if its machine's disk grows. The zone then grows the volume. */
-export function growDisk(machine: VirtualMachine, claim: Claim, size: string) {
-  const disks = machine.spec.disks.map((disk) => (claimOf(machine, disk) === claim.metadata.name ? { ...disk, size } : disk));
-  return change("virtualmachines", machine, { disks });
-}
-
-/** Kubernetes never lowers a request, so an annotation corrects one that was too large to be met. */
-export async function growVolume(claim: Claim, currentBytes: number, size: string) {
-  if (quantity(size) < currentBytes) throw new Problem(`The size is ${size}, but must be ${bytes(currentBytes)} or more.`);
-  const { storage } = claim.spec.resources.requests;
-  const lowers = quantity(size) < quantity(storage);
-  await patch(kubePath(claim.metadata.namespace, "persistentvolumeclaims", claim.metadata.name), {
-    metadata: { annotations: { "statemesh.net/size-instead": lowers ? `${storage}=${size}` : null } },
-    spec: lowers ? undefined : { resources: { requests: { storage: size } } },
-  });
-}
 
 /** Deletes a volume so that it can be restored. A stopped application counts as a user, because it would start again without its data. */
 export async function deleteUnused(claim: Claim, volume?: Volume) {

@@ -143,7 +143,7 @@ scenario("a customer deploys a template, and changes the application's settings"
     await customer.press("Restore a backup");
     await customer.fill({ ...access, Name: "refused", Passphrase: "another passphrase" });
     await customer.press("Restore as a new volume");
-    await customer.sees("refused cannot be restored.");
+    await customer.sees("'refused' cannot be restored");
     await customer.press("Cancel");
     await card("refused").waitFor({ state: "detached" });
     await customer.submit("Restore", { Name: "drill" }, card("earlier"));

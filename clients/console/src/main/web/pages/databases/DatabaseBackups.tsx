@@ -1,59 +1,100 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { type Database, isRedis, serverOf, startAction } from "../../api/databases";
-import { change } from "../../api/kube";
+import { change, kubePath } from "../../api/kube";
+import type { Volume } from "../../api/resources";
 import { consoleText } from "../../core/advice";
 import { bytes, count, words } from "../../core/format";
 import { utcText } from "../../core/recovery";
-import { link } from "../../core/route";
 import type { Scope } from "../../shell/scope";
 import { ActionButton, FormButton } from "../../ui/actions";
 import { Notice } from "../../ui/feedback";
 import { Field } from "../../ui/fields";
+import { useWatch } from "../../ui/hooks";
 import { Card, Facts } from "../../ui/layout";
 import { SecretValue } from "../../ui/SecretValue";
 import { Table } from "../../ui/Table";
 import { Copyable, Time } from "../../ui/values";
+import { backupFacts, backupTime } from "../storage/VolumeBackups";
 import { RestoreDatabase } from "./DatabaseFields";
+
+interface Props {
+  scope: Scope;
+  database: Database;
+}
 
 const KINDS: Record<string, string> = { full: "Full", diff: "Differential", incr: "Incremental" };
 
-export function DatabaseBackups({ scope, database }: { scope: Scope; database: Database }) {
+function RetentionButton({ database }: { database: Database }) {
+  const { enabled = true, retentionDays = 7 } = database.spec.backups ?? {};
+  return (
+    <FormButton
+      label={enabled ? "Retention" : "Turn on"}
+      title="Keep backups"
+      submit="Save"
+      work={({ days }) => change("databases", database, { backups: { enabled: true, retentionDays: Number(days) } })}
+    >
+      <Field
+        label="Days"
+        name="days"
+        type="number"
+        required
+        min={1}
+        max={365}
+        defaultValue={retentionDays}
+        hint="How far back a restore can go. Older backups are deleted."
+      />
+    </FormButton>
+  );
+}
+
+/** The backups of Redis are those of its volume. */
+function RedisBackups({ scope, database }: Props) {
+  const { name } = database.metadata;
+  const volumes = useWatch<Volume>(kubePath(scope.name, "volumes"));
+  const volume = volumes.data?.find(({ status }) => status?.claim === serverOf(name) && !status.deletedAt);
+  const names = volume?.status?.backup?.names ?? [];
+  const backUp = (of: Volume) => change("volumes", of, { backup: { nonce: new Date().toISOString() } }).then(() => "A backup is starting.");
+  const actions = (
+    <>
+      <RetentionButton database={database} />
+      {volume?.spec?.backup && <ActionButton work={() => backUp(volume)}>Back up now</ActionButton>}
+      {names.length > 0 && <RestoreDatabase scope={scope} source={name} from={database} />}
+    </>
+  );
+  return (
+    <Card
+      title="Daily backups"
+      about="Redis is restored from its last backup before the time that you choose."
+      actions={scope.canEdit && actions}
+    >
+      <Facts items={backupFacts(volume)} />
+      <Table
+        label="backups"
+        rows={names.toReversed()}
+        id={(row) => row}
+        columns={[{ title: "Backup", cell: backupTime }]}
+        empty={<p class="muted">This database has no backups to restore.</p>}
+      />
+    </Card>
+  );
+}
+
+export const DatabaseBackups = (props: Props) => (isRedis(props.database) ? <RedisBackups {...props} /> : <Archive {...props} />);
+
+function Archive({ scope, database }: Props) {
   const { metadata, spec, status } = database;
-  if (isRedis(database)) {
-    return (
-      <Notice>
-        <p>
-          Redis has no point-in-time recovery. Back up its volume {serverOf(metadata.name)} under{" "}
-          <a href={link("projects", scope.name, "volumes")}>Volumes</a>.
-        </p>
-      </Notice>
-    );
-  }
   const { windows = [], items = [], archive, url, verifiedAt, backupNonce } = status?.backups ?? {};
   const { enabled = true, retentionDays = 7 } = spec.backups ?? {};
   const [first, last] = [windows[0], windows.at(-1)];
+  // A first backup or test restore that is still to come is not a problem.
   const warnings =
-    status?.conditions?.filter((each) => each.type !== "Ready" && each.status === "False" && each.message !== status.message) ?? [];
+    status?.conditions?.filter(
+      (each) => each.type !== "Ready" && each.status === "False" && each.reason !== "BackupPending" && each.message !== status.message,
+    ) ?? [];
   const actions = (
     <>
-      <FormButton
-        label={enabled ? "Retention" : "Turn on"}
-        title="Keep backups"
-        submit="Save"
-        work={({ days }) => change("databases", database, { backups: { enabled: true, retentionDays: Number(days) } })}
-      >
-        <Field
-          label="Days"
-          name="days"
-          type="number"
-          required
-          min={1}
-          max={365}
-          defaultValue={retentionDays}
-          hint="How far back a restore can go. Older backups are deleted."
-        />
-      </FormButton>
+      <RetentionButton database={database} />
       {enabled && <ActionButton work={() => startAction(database, "backup").then(() => "A backup is starting.")}>Back up now</ActionButton>}
       {enabled && first && (
         <ActionButton work={() => startAction(database, "verify").then(() => "A test restore is starting.")}>Test now</ActionButton>

@@ -1,99 +1,97 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { useEffect, useState } from "preact/hooks";
-import { checkedSize, type Database, type DatabaseSize, sizeOf } from "../../api/databases";
-import { request } from "../../api/http";
-import { create } from "../../api/kube";
+import { useRef } from "preact/hooks";
+import { type Database, presentSize, sizeOf } from "../../api/databases";
 import type { Fields } from "../../core/deploy";
-import { asProblem } from "../../core/problem";
-import { restoreTime, utcText } from "../../core/recovery";
-import { link, pathOf } from "../../core/route";
+import { withOffset } from "../../core/recovery";
+import { link } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
-import { FormButton } from "../../ui/actions";
-import { Field, SizeField } from "../../ui/fields";
-import type { Remote } from "../../ui/hooks";
-import { HourlyPrice } from "../apps/PlanView";
+import { Field, SelectField, SizeField } from "../../ui/fields";
+import { OperationButton } from "../../ui/operations";
 
-const TYPING_PAUSE_MILLIS = 300;
-
-export const DatabaseName = ({ label }: { label: string }) => (
-  <Field
-    label={label}
-    name="name"
-    required
-    maxLength={28}
-    pattern="[a-z0-9]+(-[a-z0-9]+)*"
-    hint="Up to 28 lower-case letters, digits and hyphens."
-  />
+const DatabaseName = ({ label }: { label: string }) => (
+  <Field label={label} name="name" required maxLength={28} hint="Up to 28 lower-case letters, digits and hyphens." />
 );
 
-/** The size of a database, with its price. */
-export function DatabaseSizeFields({ scope, from }: { scope: Scope; from?: Database }) {
-  const [wanted, setWanted] = useState(sizeOf(from?.spec));
-  const [quote, setQuote] = useState<Remote<{ maxHourlyMicros: bigint | null }>>({});
-  useEffect(() => {
-    const controller = new AbortController();
-    const ask = () =>
-      request<NonNullable<typeof quote.data>>("POST", pathOf("projects", scope.name, "database-price"), wanted, controller.signal).then(
-        (data) => setQuote({ data }),
-        (thrown) => controller.signal.aborted || setQuote({ problem: asProblem(thrown) }),
-      );
-    const timer = setTimeout(ask, TYPING_PAUSE_MILLIS);
-    setQuote({});
-    return () => {
-      clearTimeout(timer);
-      controller.abort();
-    };
-  }, [wanted]);
-  const input = (name: keyof DatabaseSize) => ({
-    name,
-    required: true,
-    value: wanted[name],
-    onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) => setWanted((last) => ({ ...last, [name]: value })),
-  });
-  const hourly = quote.data?.maxHourlyMicros;
+function SizeFields({ from }: { from?: Database }) {
+  const { size, cpu, memory } = from ? presentSize(from) : sizeOf();
   return (
-    <>
-      <div class="columns compact">
-        <SizeField label="Storage" {...input("size")} hint="It can only grow" />
-        <Field label="CPU" {...input("cpu")} hint="Such as 0.5 or 500m" />
-        <SizeField label="Memory" {...input("memory")} hint="At least 256Mi" />
-      </div>
-      <div aria-live="polite">
-        {typeof hourly === "bigint" ? (
-          <HourlyPrice hourly={hourly} plus="backups and traffic to clients" />
-        ) : (
-          <p class="muted">{quote.problem?.message ?? (quote.data ? "No price applies, because this zone does not bill." : "Checking…")}</p>
-        )}
-      </div>
-    </>
+    <div class="columns compact">
+      <SizeField label="Storage" name="size" required defaultValue={size} hint="It can only grow" />
+      <Field label="CPU" name="cpu" required defaultValue={cpu} hint="Such as 0.5 or 500m" />
+      <SizeField label="Memory" name="memory" required defaultValue={memory} hint="At least 256Mi" />
+    </div>
   );
 }
 
-export async function createDatabase(scope: Scope, fields: Fields, spec: object) {
-  const { name = "" } = fields;
-  await create(scope.name, "Database", name, { ...checkedSize(fields), ...spec });
-  go(link("projects", scope.name, "databases", name));
+/** The properties of a dialog that creates a database, and then opens its page. */
+function useCreation(scope: Scope, more: (fields: Fields) => object) {
+  const typedName = useRef("");
+  return {
+    project: scope.name,
+    input(fields: Fields) {
+      const { name = "", size, cpu, memory } = fields;
+      typedName.current = name;
+      return { name, size, cpu, memory, ...more(fields) };
+    },
+    done: () => go(link("projects", scope.name, "databases", typedName.current)),
+  };
 }
+
+export const NewDatabase = ({ scope }: { scope: Scope }) => (
+  <OperationButton
+    {...useCreation(scope, ({ engine }) => ({ engine }))}
+    operation="create-database"
+    label="New database"
+    title="Create a database"
+    submit="Create database"
+    confirmation="The database is being created."
+  >
+    <DatabaseName label="Name" />
+    <SelectField
+      label="Engine"
+      name="engine"
+      options={[
+        ["postgres", "PostgreSQL"],
+        ["redis", "Redis"],
+      ]}
+    />
+    <SizeFields />
+  </OperationButton>
+);
+
+export const ResizeDatabase = ({ scope, database }: { scope: Scope; database: Database }) => (
+  <OperationButton
+    project={scope.name}
+    operation="resize-database"
+    input={({ size, cpu, memory }) => ({ name: database.metadata.name, size, cpu, memory })}
+    label="Resize"
+    title={`Resize ${database.metadata.name}`}
+    submit="Resize database"
+    confirmation="The database is being resized."
+  >
+    <SizeFields from={database} />
+  </OperationButton>
+);
 
 /** Restores a database, or the archive of a deleted one, as a new database. */
-export function RestoreDatabase({ scope, source, from }: { scope: Scope; source: string; from?: Database }) {
-  const work = async (fields: Fields) =>
-    createDatabase(scope, fields, {
-      restore: { database: source, time: restoreTime(fields.time ?? "", from?.status?.backups?.windows ?? []) },
-    });
-  return (
-    <FormButton label="Restore" title={`Restore ${source}`} tone={from && "primary"} submit="Restore as a new database" work={work}>
-      <p>This creates a new database and leaves the source as it is. Attach the new one to your application afterwards.</p>
-      <DatabaseName label="Name of the new database" />
-      <Field
-        label="Time (UTC)"
-        name="time"
-        placeholder={utcText(new Date().toISOString())}
-        hint="As YYYY-MM-DD HH:MM:SS. Leave it empty for the latest state."
-      />
-      <DatabaseSizeFields scope={scope} from={from} />
-    </FormButton>
-  );
-}
+export const RestoreDatabase = ({ scope, source, from }: { scope: Scope; source: string; from?: Database }) => (
+  <OperationButton
+    {...useCreation(scope, ({ time = "" }) => ({ source, time: withOffset(time) }))}
+    operation="restore-database"
+    label="Restore"
+    title={`Restore ${source}`}
+    submit="Restore as a new database"
+    confirmation="The database is being restored."
+  >
+    <DatabaseName label="Name of the new database" />
+    <Field
+      label="Time"
+      name="time"
+      placeholder="YYYY-MM-DD HH:MM:SS"
+      hint={`In your time zone, ${Intl.DateTimeFormat().resolvedOptions().timeZone}, unless it ends with UTC or an offset. Leave it empty for the latest state.`}
+    />
+    <SizeFields from={from} />
+  </OperationButton>
+);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { checkedSize, type Database, engineOf, isRedis, sizeOf, startAction, usersOf } from "../../api/databases";
+import { type Database, engineOf, isRedis, sizeOf, startAction, usersOf } from "../../api/databases";
 import { change } from "../../api/kube";
 import type { Application } from "../../api/resources";
 import type { Fields } from "../../core/deploy";
@@ -13,7 +13,7 @@ import { SelectField } from "../../ui/fields";
 import { Card, type Fact, Facts } from "../../ui/layout";
 import { SecretValue } from "../../ui/SecretValue";
 import { Copyable } from "../../ui/values";
-import { DatabaseSizeFields } from "./DatabaseFields";
+import { ResizeDatabase } from "./DatabaseFields";
 import { storageOf } from "./Databases";
 
 interface Props {
@@ -45,15 +45,9 @@ function AccessButtons({ database }: Props) {
 }
 
 function ServerButtons({ scope, database }: Props) {
-  const { metadata, spec, status } = database;
+  const { metadata, status } = database;
   const current = Number.parseInt(status?.version ?? "", 10);
   const newer = isRedis(database) ? [] : (status?.majorVersions ?? []).filter((major) => major > current);
-  // A request that the zone could not meet can be lowered again.
-  const least =
-    status?.volumeBytes && status.volumeBytes < quantity(sizeOf(spec).size)
-      ? `${Math.ceil(status.volumeBytes / 2 ** 20)}Mi`
-      : sizeOf(spec).size;
-  const resize = async (fields: Fields) => change("databases", database, checkedSize(fields, status?.volumeBytes ? least : undefined));
   const upgrade = ({ major }: Fields) =>
     startAction(database, "upgrade", major ? { majorVersion: Number(major) } : {}).then(() => `${metadata.name} is being upgraded.`);
   return (
@@ -66,10 +60,7 @@ function ServerButtons({ scope, database }: Props) {
           )}
         </FormButton>
       )}
-      <FormButton label="Resize" title={`Resize ${metadata.name}`} submit="Resize database" work={resize}>
-        <p>A change of CPU or memory restarts the server.</p>
-        <DatabaseSizeFields scope={scope} from={database} />
-      </FormButton>
+      <ResizeDatabase scope={scope} database={database} />
     </>
   );
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-import { create, kubePath } from "../../api/kube";
+import { useRef } from "preact/hooks";
+import { kubePath } from "../../api/kube";
 import type { VirtualMachine } from "../../api/resources";
 import type { Fields } from "../../core/deploy";
 import { bytes, quantity } from "../../core/format";
@@ -7,39 +8,34 @@ import { parseSshKeys } from "../../core/keys";
 import { link } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
-import { FormButton } from "../../ui/actions";
 import { Empty, Loaded } from "../../ui/feedback";
 import { Checkbox, Field, NameField, SizeField, TextField } from "../../ui/fields";
 import { useWatch } from "../../ui/hooks";
 import { Page } from "../../ui/layout";
+import { OperationButton } from "../../ui/operations";
 import { Table } from "../../ui/Table";
 import { Phase, Time } from "../../ui/values";
 
 export const sizeOf = ({ spec }: VirtualMachine) => `${spec.cpus ?? 1} vCPU, ${bytes(quantity(spec.memory ?? "1Gi"))}`;
 
-async function createMachine(project: string, { name = "", image = "", cpus, memory, disk, port, sshKeys = "", uefi }: Fields) {
-  const isTiny = image.trim() === "tiny";
-  await create(project, "VirtualMachine", name, {
-    image: { source: image.trim() },
-    cpus: Number(cpus || 1),
-    memory: memory || (isTiny ? "256Mi" : "1Gi"),
-    disks: [{ name: "root", size: disk || (isTiny ? "256Mi" : "10Gi") }],
-    entrypoints: port ? [{ port: Number(port) }] : undefined,
-    firmware: uefi ? "UEFI" : "BIOS",
-    sshKeys: parseSshKeys(sshKeys),
-  });
-  go(link("projects", project, "vms", name));
-}
-
 export function Machines({ scope }: { scope: Scope }) {
   const machines = useWatch<VirtualMachine>(kubePath(scope.name, "virtualmachines"));
+  const typedName = useRef("");
+  function input({ name = "", image, cpus, memory, disk, port, sshKeys = "", uefi }: Fields) {
+    typedName.current = name;
+    const number = (text?: string) => (text ? Number(text) : undefined);
+    return { name, image, cpus: number(cpus), memory, disk, port: number(port), sshKeys: parseSshKeys(sshKeys), uefi: Boolean(uefi) };
+  }
   const button = (
-    <FormButton
+    <OperationButton
+      project={scope.name}
+      operation="create-machine"
+      input={input}
       label="New machine"
       title="Create a virtual machine"
-      tone="primary"
       submit="Create machine"
-      work={(form) => createMachine(scope.name, form)}
+      confirmation="The machine is being created."
+      done={() => go(link("projects", scope.name, "vms", typedName.current))}
     >
       <NameField maxLength={36} />
       <Field label="Image" name="image" required hint="The HTTPS URL of a cloud image, a container disk, or the built-in guest tiny." />
@@ -51,8 +47,7 @@ export function Machines({ scope }: { scope: Scope }) {
       <Field label="Port" name="port" type="number" min={1} max={65535} hint="Optional. A port of the guest to publish over HTTPS." />
       <TextField label="SSH public keys" name="sshKeys" hint="One on each line." />
       <Checkbox name="uefi" label="Boot with UEFI" />
-      <p class="muted">Its CPUs and memory are charged while it runs, and its disk until you delete it.</p>
-    </FormButton>
+    </OperationButton>
   );
   return (
     <Page title="Virtual machines" about="Guests with their own kernel, on replicated disks." actions={scope.canEdit && button}>

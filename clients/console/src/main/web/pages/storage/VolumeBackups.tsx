@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { restoreFromFolder, scheduleBackups, undeleteVolume } from "../../api/backups";
+import { scheduleBackups, undeleteVolume } from "../../api/backups";
 import { change } from "../../api/kube";
 import type { Volume } from "../../api/resources";
 import { consoleText } from "../../core/advice";
@@ -10,12 +10,13 @@ import { ActionButton, FormButton } from "../../ui/actions";
 import { Notice } from "../../ui/feedback";
 import { Field, NameField, TextField } from "../../ui/fields";
 import { Card, type Fact } from "../../ui/layout";
+import { OperationButton } from "../../ui/operations";
 import { Table } from "../../ui/Table";
 import { Time } from "../../ui/values";
 
 const BACKUP_ROWS = 7;
 
-const restoring = (name?: string) => `${name} is being restored. Attach it under an application's Runtime.`;
+const RESTORING = "The volume is being restored. Attach it under an application's Runtime.";
 
 const FolderFields = ({ url }: { url?: string }) => (
   <>
@@ -100,21 +101,31 @@ export function backupFacts(volume?: Volume): Fact[] {
   ];
 }
 
-export const RestoreButton = ({ what, work }: { what: string; work: (name: string) => Promise<unknown> }) => (
-  <FormButton
+interface RestoreProps {
+  scope: Scope;
+  what: string;
+  operation: "restore-snapshot" | "restore-backup";
+  source: object;
+}
+
+export const RestoreButton = ({ scope, what, operation, source }: RestoreProps) => (
+  <OperationButton
+    project={scope.name}
+    operation={operation}
+    input={({ name }) => ({ name, ...source })}
     label="Restore"
     title={`Restore ${what}`}
     submit="Restore as a new volume"
-    work={({ name = "" }) => work(name).then(() => restoring(name))}
+    confirmation={RESTORING}
   >
-    <p>This creates a new volume of the same size, and leaves the original as it is.</p>
     <NameField maxLength={63} />
-  </FormButton>
+  </OperationButton>
 );
+
+export const backupTime = (name: string) => name.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d).*/, "$1-$2-$3 $4:$5:$6 UTC");
 
 export function BackupTable({ scope, volume }: { scope: Scope; volume: Volume }) {
   const { url, names = [] } = volume.status?.backup ?? {};
-  const taken = (name: string) => name.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d).*/, "$1-$2-$3 $4:$5:$6 UTC");
   return (
     <Table
       label={`backups of ${volume.status?.claim}`}
@@ -122,13 +133,13 @@ export function BackupTable({ scope, volume }: { scope: Scope; volume: Volume })
       pageRows={BACKUP_ROWS}
       id={(row) => row}
       columns={[
-        { title: "Backup", cell: taken },
+        { title: "Backup", cell: backupTime },
         {
           title: "Actions",
           kind: "actions",
           cell: (at) =>
             scope.canEdit && (
-              <RestoreButton what={`the backup of ${taken(at)}`} work={(name) => restoreFromFolder(scope.name, { name, url, at })} />
+              <RestoreButton scope={scope} what={`the backup of ${backupTime(at)}`} operation="restore-backup" source={{ url, at }} />
             ),
         },
       ]}
@@ -137,19 +148,22 @@ export function BackupTable({ scope, volume }: { scope: Scope; volume: Volume })
 }
 
 export const RestoreFromFolder = ({ scope }: { scope: Scope }) => (
-  <FormButton
+  <OperationButton
+    project={scope.name}
+    operation="restore-backup"
+    input={(fields) => fields}
     label="Restore a backup"
     title="Restore a backup of any zone"
     submit="Restore as a new volume"
-    work={(fields) => restoreFromFolder(scope.name, fields).then(() => restoring(fields.name))}
+    confirmation={RESTORING}
   >
     <NameField maxLength={63} />
     <FolderFields />
     <div class="columns compact">
-      <Field label="Day" name="at" hint="Such as 20261224. By default, the newest backup." />
+      <Field label="Day" name="at" hint="Such as 2026-12-24, in UTC. By default, the newest backup." />
       <Field label="Original volume" name="original" hint="If the folder has backups of several." />
     </div>
-  </FormButton>
+  </OperationButton>
 );
 
 export function DeletedVolumes({ scope, volumes }: { scope: Scope; volumes: Volume[] }) {

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-import { restoreVolume } from "../../api/backups";
 import { DATABASE_LABEL } from "../../api/databases";
-import { change, kubePath } from "../../api/kube";
+import { kubePath } from "../../api/kube";
 import { type Claim, OBJECT_SERVER, type VirtualMachine, type Volume } from "../../api/resources";
-import { deleteUnused, growDisk, growVolume, isVolume, machineOf } from "../../api/volumes";
+import { deleteUnused, isVolume, machineOf } from "../../api/volumes";
 import { bytes, quantity } from "../../core/format";
 import type { Scope } from "../../shell/scope";
-import { DeleteButton, FormButton } from "../../ui/actions";
+import { DeleteButton } from "../../ui/actions";
 import { Empty, Loaded } from "../../ui/feedback";
 import { NameField, SizeField } from "../../ui/fields";
 import { useWatch } from "../../ui/hooks";
 import { Card, Facts, Page } from "../../ui/layout";
+import { OperationButton } from "../../ui/operations";
 import { Table } from "../../ui/Table";
 import { Meter, Status, Time } from "../../ui/values";
 import { BackupButtons, BackupTable, backupFacts, DeletedVolumes, RestoreButton, RestoreFromFolder } from "./VolumeBackups";
@@ -19,40 +19,54 @@ function VolumeCard({ scope, claim, volume, machine }: { scope: Scope; claim: Cl
   const { name } = claim.metadata;
   const { sizeBytes, filesBytes, copies = [], wantedCopies, snapshots = [], ...status } = volume?.status ?? {};
   const size = sizeBytes || quantity(claim.spec.resources.requests.storage);
-  const names = volume?.spec?.snapshots ?? [];
-  const setSnapshots = async (wanted: string[]) => volume && change("volumes", volume, { snapshots: wanted });
-  const grow = (wanted = "") => (machine ? growDisk(machine, claim, wanted) : growVolume(claim, sizeBytes ?? 0, wanted));
   const growth = machine ? `The size of the disk that ${machine.metadata.name} sees` : `More than ${bytes(size)}`;
   const actions = (
     <>
       {volume && (
-        <FormButton
+        <OperationButton
+          project={scope.name}
+          operation="take-snapshot"
+          input={(form) => ({ volume: name, name: form.name })}
           label="Snapshot"
           title={`Take a snapshot of ${name}`}
           submit="Take snapshot"
-          work={(form) => setSnapshots([...names, form.name ?? ""])}
+          confirmation="The snapshot has been taken."
         >
           <NameField maxLength={40} />
-        </FormButton>
+        </OperationButton>
       )}
       {volume && <BackupButtons volume={volume} />}
-      <FormButton label="Grow" title={`Grow ${name}`} submit="Grow volume" work={(form) => grow(form.size)}>
+      <OperationButton
+        project={scope.name}
+        operation="resize-volume"
+        input={(form) => ({ volume: name, size: form.size })}
+        label="Grow"
+        title={`Grow ${name}`}
+        submit="Grow volume"
+        confirmation="The volume is being resized."
+      >
         <SizeField label="New size" name="size" required hint={`${growth}, such as 20Gi. A volume never shrinks.`} />
-      </FormButton>
+      </OperationButton>
       <DeleteButton kind="volume" name={name} work={() => deleteUnused(claim, volume)}>
         <p>You can bring it back for 7 days.</p>
       </DeleteButton>
     </>
   );
   const database = claim.metadata.labels?.[DATABASE_LABEL];
-  const restore = (snapshot: string, as: string) =>
-    restoreVolume(scope.name, as, { source: `${volume?.metadata.name}#${snapshot}`, storageClassName: claim.spec.storageClassName });
   const snapshotActions = (snapshot: string) => (
     <>
-      <RestoreButton what={`the snapshot ${snapshot}`} work={(as) => restore(snapshot, as)} />
-      <DeleteButton kind="snapshot" name={snapshot} work={() => setSnapshots(names.filter((each) => each !== snapshot))}>
-        <p>The snapshot cannot be restored afterwards.</p>
-      </DeleteButton>
+      <RestoreButton scope={scope} what={`the snapshot ${snapshot}`} operation="restore-snapshot" source={{ volume: name, snapshot }} />
+      <OperationButton
+        project={scope.name}
+        operation="delete-snapshot"
+        input={() => ({ volume: name, snapshot })}
+        label="Delete"
+        title={`Delete the snapshot ${snapshot}?`}
+        submit="Delete snapshot"
+        tone="danger"
+        typed={snapshot}
+        confirmation={`The snapshot ${snapshot} is being deleted.`}
+      />
     </>
   );
   return (

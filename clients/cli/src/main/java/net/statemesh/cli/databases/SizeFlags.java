@@ -3,8 +3,6 @@ package net.statemesh.cli.databases;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.database.DatabaseSpec;
-import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.store.TypedSize;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -42,11 +40,7 @@ final class SizeFlags {
             spec.put("memory", TypedSize.of("--memory", memory).toString());
         }
         if (cpu != null) {
-            if (!cpu.matches("\\d{1,6}(m|\\.\\d{1,3})?")) {
-                throw new StateMeshException(
-                        CliErrors.USAGE, "--cpu is '" + cpu + "', but must be a number of cores, such as 500m or 2.");
-            }
-            spec.put("cpu", cpu);
+            spec.put("cpu", TypedSize.cores("--cpu", cpu).toString());
         }
     }
 }

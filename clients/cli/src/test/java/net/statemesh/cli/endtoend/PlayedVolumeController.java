@@ -25,7 +25,8 @@ import net.statemesh.api.volume.VolumeStatus;
 
 /**
  * Writes the statuses that the volume controller would. The access key {@code wrong} is refused, the restore of a volume called {@code damaged} loses an
- * extent, and that of a volume called {@code slow} stops halfway until it gets the access key {@code renewed}.
+ * extent, and that of a volume called {@code slow} stops halfway until it gets the access key {@code renewed}. No node has space
+ * for a volume called {@code oversized}.
  */
 final class PlayedVolumeController implements AutoCloseable {
     private static final long MIB = 1 << 20;
@@ -89,6 +90,9 @@ final class PlayedVolumeController implements AutoCloseable {
         if (access.contains("\"wrong\"")) {
             return VolumeStatus.pending(name, "InvalidAccessKeyId", "", "");
         }
+        if (name.equals("oversized")) {
+            return VolumeStatus.pending(name, VolumeStatus.NEEDS_SPACE + "two nodes", "", "");
+        }
         boolean isFilling = name.equals("slow") && !access.contains("\"renewed\"");
         List<RestoreStatus.Missing> missing =
                 name.equals("damaged") ? List.of(new RestoreStatus.Missing(MIB, MIB, "extents/abc")) : List.of();
@@ -124,7 +128,7 @@ final class PlayedVolumeController implements AutoCloseable {
                 wanted.nonce(),
                 TIME,
                 access.contains("\"wrong\"") ? "InvalidAccessKeyId" : "",
-                List.of(),
+                List.of("20261224T000000Z-pvc-1"),
                 MIB,
                 TIME,
                 access.contains("\"appender\"") ? "old backups were not deleted" : "");

@@ -8,12 +8,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import net.statemesh.api.run.Run;
+import net.statemesh.api.vm.VmSettings;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.cli.ZoneContext;
 import org.awaitility.Awaitility;
@@ -170,7 +175,8 @@ class VolumeCommandsTest extends EndToEndFixture {
         String before = keysOf("live");
 
         assertThat(ok(key("reader"), "restore drill --backup " + STORE + "live").err())
-                .contains("drill has no daily backups");
+                .contains("backed up every day to " + STORE + "live/restored/drill");
+        assertThat(keysOf("live/restored/drill")).isEqualTo(before);
         assertThat(volumes(key("wrong"), "restore refused --backup " + STORE + "live")
                         .code())
                 .isOne();
@@ -184,6 +190,86 @@ class VolumeCommandsTest extends EndToEndFixture {
                         .getData()
                         .keySet())
                 .noneMatch(key -> key.startsWith("drill.") || key.startsWith("refused."));
+    }
+
+    @Test
+    void restoredVolumesKeepTheBackupSettingsInFoldersOfTheirOwn() {
+        backedUp("first");
+        ok(Map.of(), "backup first --keep 14");
+        ok(Map.of(), "snapshot first good");
+        assertThat(volumes(Map.of(), "snapshot first good").err()).contains("already has a snapshot 'good'");
+
+        ok(Map.of(), "restore second --snapshot first/good --no-wait");
+        ok(Map.of(), "restore third --backup second");
+
+        for (String name : List.of("second", "third")) {
+            assertThat(ok(Map.of(), "info " + name).out()).contains(STORE + "first/restored/" + name, "keeps 14");
+            assertThat(keysOf("first/restored/" + name)).isEqualTo(keysOf("first"));
+        }
+    }
+
+    @Test
+    void redisIsRestoredFromTheBackupsOfItsVolume() throws IOException {
+        assertThat(run(
+                                Map.of(),
+                                home,
+                                "databases create cache --engine redis --memory 1Gi --retention-days 3 --no-wait"
+                                        .split(" ", -1))
+                        .code())
+                .isZero();
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> volumes(Map.of(), "info db-cache").out().contains("Healthy"));
+        String[] restore = "databases restore copy --from cache --no-wait -o json".split(" ", -1);
+        assertThat(run(Map.of(), home, restore).out()).contains("'cache' has no backups");
+        ok(key("writer", PASSPHRASE, "words"), "backup db-cache --to " + STORE + "cache");
+
+        JsonNode spec = onlyDocument(run(Map.of(), home, restore)).path("spec");
+
+        assertThat(spec.toString())
+                .contains("\"engine\":\"redis\"", "\"adoptVolume\":true", "\"memory\":\"1Gi\"", "\"retentionDays\":3");
+        assertThat(json("info db-copy").at("/restore/source").asText()).isEqualTo(STORE + "cache#");
+        assertThat(ok(Map.of(), "info db-copy").out()).contains(STORE + "cache/restored/db-copy");
+    }
+
+    @Test
+    void restoredMachineTakesOverTheBackupsOfItsDisk() {
+        controller
+                .client
+                .configMaps()
+                .inNamespace("statemesh-system")
+                .withName("zone")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"data\":{\"" + VmSettings.RUNNER_IMAGE + "\":\"runner:1\"}}");
+        assertThat(run(Map.of(), home, "vms create web --image tiny --no-wait".split(" ", -1))
+                        .code())
+                .isZero();
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> volumes(Map.of(), "info web-root").out().contains("Healthy"));
+        ok(key("writer", PASSPHRASE, "words"), "backup web-root --keep 9 --to " + STORE + "web");
+        ok(Map.of(), "snapshot web-root good");
+
+        Run restore = run(Map.of(), home, "vms restore web good --yes --no-wait".split(" ", -1));
+
+        assertThat(restore.code()).as(restore.err()).isZero();
+        assertThat(ok(Map.of(), "info web-root-r1").out()).contains(STORE + "web", "keeps 9");
+        assertThat(ok(Map.of(), "info web-root").out()).doesNotContain("keeps");
+    }
+
+    @Test
+    void restoreWithoutDiskSpaceFailsAtOnceAndLeavesNothing() {
+        backedUp("large");
+
+        assertThat(volumes(Map.of(), "restore oversized --backup large").err())
+                .contains("cannot be restored", "needs free space");
+        assertThat(controller
+                        .client
+                        .persistentVolumeClaims()
+                        .withName("oversized")
+                        .get())
+                .isNull();
     }
 
     @Test

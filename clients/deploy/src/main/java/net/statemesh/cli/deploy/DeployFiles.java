@@ -37,6 +37,11 @@ public interface DeployFiles {
     /** A deploy of compose files calls this when it has written an application, before it waits for the rollout. */
     default void afterWriting(String application) {}
 
+    /** Whether the zone is asked to back up the volumes of the applications. */
+    default boolean backsUpVolumes() {
+        return false;
+    }
+
     default boolean areCompose() {
         return texts().entrySet().stream().anyMatch(file -> ComposeProject.isOne(file.getKey(), file.getValue()));
     }

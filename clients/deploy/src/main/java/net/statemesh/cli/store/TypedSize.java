@@ -10,7 +10,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
 import net.statemesh.cli.CliErrors;
 
-/** Parses the storage sizes that users type. */
+/** Parses the sizes that users type. */
 public final class TypedSize {
     private static final Pattern FORM =
             Pattern.compile("(\\d{1,9}(?:\\.\\d{1,3})?) ?([MGTPE])(i?)B?", Pattern.CASE_INSENSITIVE);
@@ -34,6 +34,14 @@ public final class TypedSize {
             throw invalid(what, text, "from " + min + " to " + max);
         }
         return size;
+    }
+
+    public static Quantity cores(String what, String text) {
+        if (!text.matches("\\d{1,6}(m|\\.\\d{1,3})?")) {
+            throw new StateMeshException(
+                    CliErrors.USAGE, what + " is '" + text + "', but must be a number of cores, such as 500m or 2.");
+        }
+        return new Quantity(text);
     }
 
     private static Quantity parse(String text) {

@@ -252,6 +252,11 @@ public final class TemplateInstance implements DeployFiles {
     }
 
     @Override
+    public boolean backsUpVolumes() {
+        return true;
+    }
+
+    @Override
     public Map<String, String> texts() {
         return files.texts();
     }

@@ -43,7 +43,7 @@ spec:
                 maxLength: 63
                 type: "string"
               backups:
-                description: "Backups and WAL archiving of PostgreSQL. Redis has neither."
+                description: "Backups of the database. Redis uses only enabled and retentionDays."
                 properties:
                   bucket:
                     description: "Your own bucket, in which the database creates a\

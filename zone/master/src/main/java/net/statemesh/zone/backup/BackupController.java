@@ -34,6 +34,9 @@ public final class BackupController implements AutoCloseable {
     /** Secrets, claims and volumes are not watched, so they are read again after this time. */
     private static final Duration RESYNC = Duration.ofMinutes(1);
 
+    /** A deploy writes an application when those that it depends on are ready. It gets its quota before the object server does. */
+    private static final Duration STACK_DELAY = Duration.ofSeconds(15);
+
     private final KubernetesClient client;
     private final ZoneCache cache;
     private final EventRecorder events;
@@ -50,10 +53,12 @@ public final class BackupController implements AutoCloseable {
         this.events = events;
         follow(
                 cache.applications(),
+                STACK_DELAY,
                 application ->
                         BackupRequest.of(application).map(BackupRequest::claim).toList());
         follow(
                 cache.databases(),
+                Duration.ZERO,
                 database -> database.getSpec().restore() != null
                                 || database.getSpec().engine() == DatabaseEngine.REDIS
                         ? List.of(
@@ -63,6 +68,7 @@ public final class BackupController implements AutoCloseable {
                         : List.of());
         follow(
                 cache.buckets(),
+                Duration.ZERO,
                 bucket -> ObjectMetadata.labels(bucket).containsKey(ZoneBackups.LABEL)
                         ? List.of(
                                 bucket.state().phase(),
@@ -73,11 +79,12 @@ public final class BackupController implements AutoCloseable {
     }
 
     /** Starts a pass whenever the facts of an object change. One that is of no concern has none. */
-    private <T extends HasMetadata> void follow(SharedIndexInformer<T> informer, Function<T, List<?>> facts) {
+    private <T extends HasMetadata> void follow(
+            SharedIndexInformer<T> informer, Duration delay, Function<T, List<?>> facts) {
         informer.addEventHandler(ChangeHandler.<T>comparing(
                 (before, after) -> {
                     if (!facts.apply(after).equals(before == null ? List.of() : facts.apply(before))) {
-                        queue.add(after.getMetadata().getNamespace());
+                        queue.addAfter(after.getMetadata().getNamespace(), delay);
                     }
                 },
                 _ -> {}));

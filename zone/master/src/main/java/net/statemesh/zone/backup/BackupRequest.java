@@ -56,7 +56,7 @@ record BackupRequest(
                 Map.of(InheritedBackups.ANNOTATION, Json.text(settings))));
     }
 
-    /** The application runs first, so that the object server does not take the quota that it needs. */
+    /** A volume has no data before its application has been ready. */
     static Stream<BackupRequest> of(Application application) {
         if (!"true".equals(ObjectMetadata.labels(application).get(ZoneBackups.LABEL))
                 || application.state().readyReplicas() == 0

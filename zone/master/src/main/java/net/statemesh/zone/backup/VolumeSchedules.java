@@ -50,9 +50,19 @@ record VolumeSchedules(KubernetesClient client, String project, List<Bucket> buc
     Optional<String> apply(BackupRequest request) {
         // This also gives the master its permissions in the project.
         Secret passphrase = ServicePermissions.secret(client, project, request.bucket());
-        Volume volume = volumeOf(request.claim());
-        if (volume == null) {
+        PersistentVolumeClaim claim = client.persistentVolumeClaims()
+                .inNamespace(project)
+                .withName(request.claim())
+                .get();
+        if (claim == null || claim.getSpec().getVolumeName() == null) {
             return Optional.empty();
+        }
+        Volume volume = client.resources(Volume.class)
+                .inNamespace(project)
+                .withName(claim.getSpec().getVolumeName())
+                .get();
+        if (volume == null) {
+            return Optional.of("It belongs to another storage driver.").filter(_ -> request.keep() > 0);
         }
         Map<String, String> applied = ObjectMetadata.annotations(volume);
         VolumeSpec.Backup present = volume.getSpec().backup();
@@ -90,20 +100,6 @@ record VolumeSchedules(KubernetesClient client, String project, List<Bucket> buc
         } catch (KubernetesClientException e) {
             return Optional.of(ManagedServers.refusalIn(e));
         }
-    }
-
-    /** Returns null for a claim that is unbound or belongs to another storage driver. */
-    private @Nullable Volume volumeOf(String name) {
-        PersistentVolumeClaim claim = client.persistentVolumeClaims()
-                .inNamespace(project)
-                .withName(name)
-                .get();
-        return claim == null || claim.getSpec().getVolumeName() == null
-                ? null
-                : client.resources(Volume.class)
-                        .inNamespace(project)
-                        .withName(claim.getSpec().getVolumeName())
-                        .get();
     }
 
     private void create(BackupRequest request) {

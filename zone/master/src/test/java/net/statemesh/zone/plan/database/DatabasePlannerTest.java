@@ -13,10 +13,14 @@ import java.util.Map;
 import net.statemesh.api.Reason;
 import net.statemesh.api.SecretData;
 import net.statemesh.api.application.Application;
+import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.database.Database;
 import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.database.DatabaseStatus;
 import net.statemesh.api.database.DatabaseStatus.Phase;
+import net.statemesh.api.database.InheritedBackups;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.databases.declaration.Declaration;
 import net.statemesh.databases.declaration.Status;
 import org.junit.jupiter.api.Test;
@@ -63,8 +67,15 @@ class DatabasePlannerTest {
     }
 
     @Test
-    void redisHasNoArchive() {
-        assertThat(project.apply("shop", "engine: redis").backups()).isNull();
+    void redisNamesItsArchiveAndSaysIfTheZoneCannotProvideTheBucket() {
+        DatabaseStatus.Backups backups = project.apply("shop", "engine: redis").backups();
+        assertThat(backups.url()).isNull();
+        project.add(Bucket.class, backups.archive(), "status: {reason: ImagePullFailed, message: No image.}");
+
+        DatabaseStatus status = project.settle("shop");
+
+        assertThat(status.phase()).isEqualTo(DatabaseStatus.Phase.READY);
+        assertThat(status.message()).isEqualTo("The database has no backups. No image.");
         assertThat(project.entry("database.shop", "REDIS_URL")).isEqualTo("redis://app_a:random1002@db-shop:6379");
         assertThat(project.archives()).isEmpty();
     }
@@ -85,6 +96,32 @@ class DatabasePlannerTest {
 
         assertThat(project.apply("shop", spec).message()).startsWith(field + " is ");
         assertThat(project.done).isEmpty();
+    }
+
+    @Test
+    void aVolumeWithoutDiskSpaceFailsTheDatabaseWithTheReason() {
+        project.isScheduled = false;
+        assertThat(project.apply("shop", "{}").phase()).isEqualTo(DatabaseStatus.Phase.PENDING);
+        claim().getMetadata().getAnnotations().put(VolumeNames.WAITS_FOR, VolumeStatus.NEEDS_SPACE + "two nodes");
+
+        DatabaseStatus status = project.settle("shop");
+
+        assertThat(status.phase()).isEqualTo(DatabaseStatus.Phase.FAILED);
+        assertThat(status.message())
+                .isEqualTo("The volume db-shop cannot be created: it needs free space on two nodes.");
+    }
+
+    @Test
+    void theArchiveRecordsTheSettingsForARestore() {
+        String archive = project.apply("shop", "{}").backups().archive();
+        project.apply("shop", "backups: {retentionDays: 30}");
+        project.delete("shop");
+
+        assertThat(project.get(Secret.class, archive)
+                        .getMetadata()
+                        .getAnnotations()
+                        .get(InheritedBackups.ANNOTATION))
+                .contains("\"retentionDays\":30");
     }
 
     @Test
