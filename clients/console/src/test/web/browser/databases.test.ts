@@ -30,7 +30,7 @@ scenario("a customer manages a database", async (step) => {
     await open("databases");
     await customer.press("New database");
     await customer.fill({ Name: "orders", Storage: "1Gi" });
-    await customer.sees("per hour at most");
+    await customer.sees("Cost of the database orders");
     await customer.inspect("database-new");
     await customer.confirm();
     await ready();
@@ -71,8 +71,7 @@ scenario("a customer manages a database", async (step) => {
     await page.getByRole("table", { name: "backups" }).getByRole("row").nth(2).waitFor(SLOW);
     await customer.inspect("database-backups");
     await customer.press("Restore");
-    await customer.fill({ "Name of the new database": "early", "Time (UTC)": "2020-01-01 10:00" });
-    await customer.press("Restore as a new database");
+    await customer.fill({ "Name of the new database": "early", Time: "2020-01-01 10:00" });
     await customer.sees("The backups do not cover");
     await customer.inspect("database-restore");
   });

@@ -2,10 +2,11 @@
 
 import { deepEqual, equal, throws } from "node:assert/strict";
 import { test } from "node:test";
-import { type Database, requireNoRestoreFrom } from "../../../main/web/api/databases";
+import { type Database, presentSize, requireNoRestoreFrom } from "../../../main/web/api/databases";
+import { consoleText } from "../../../main/web/core/advice";
 import { commandLine, commandWords } from "../../../main/web/core/commands";
 import { planLines } from "../../../main/web/core/labels";
-import { restoreTime, utcText } from "../../../main/web/core/recovery";
+import { withOffset } from "../../../main/web/core/recovery";
 
 test("only a command with a shell's syntax runs in a shell", () => {
   deepEqual([commandWords(" "), commandWords(" /app  --port=80\n")], [[], ["/app", "--port=80"]]);
@@ -16,19 +17,32 @@ test("only a command with a shell's syntax runs in a shell", () => {
   equal(commandLine(["echo", "it's $$", ""]), "echo 'it'\\''s $' ''");
 });
 
-test("a restore accepts only times in UTC that are not before the backups or in a gap", () => {
-  const windows = [
-    { from: "2027-01-01T10:00:00.5Z", to: "2027-01-01T11:00:00Z" },
-    { from: "2027-01-01T12:00:00Z", to: "2027-01-01T13:00:00Z" },
-  ];
-  const typed = ["", utcText("2027-01-01T10:00:00.5Z", Math.ceil), "2027-01-01 13:01", "2027-01-01 12:00:00.123456+00"];
+test("a restore time without a zone is in the browser's", () => {
+  const typed = ["", "2027-01-01 13:01", "2027-01-01 12:00:00 UTC", "2027-01-01 12:30+02:00", "yesterday"];
   deepEqual(
-    typed.map((time) => restoreTime(time, windows)),
-    [undefined, "2027-01-01T10:00:01Z", "2027-01-01T13:01:00Z", "2027-01-01T12:00:00.123456Z"],
+    typed.map((time) => withOffset(time, () => -210)),
+    ["", "2027-01-01T13:01-03:30", "2027-01-01 12:00:00 UTC", "2027-01-01 12:30+02:00", "yesterday"],
   );
-  for (const time of ["2027-01-01 10:00", "2027-01-01 11:30"]) throws(() => restoreTime(time, windows), /do not cover/);
-  for (const time of ["2027-02-30 10:00", "2027-01-01 12:30+02:00", "yesterday"])
-    throws(() => restoreTime(time, windows), /must be a time in UTC/);
+});
+
+test("a database whose volume has grown is resized from that size", () => {
+  const database = (volumeBytes: number) => ({ spec: { size: "1500M" }, status: { volumeBytes } }) as Database;
+  deepEqual(
+    [0, 1431 * 2 ** 20, 5 * 2 ** 30].map((size) => presentSize(database(size)).size),
+    ["1500M", "1500M", "5Gi"],
+  );
+});
+
+test("the problems of a backup folder name the fields of the form", () => {
+  for (const message of [
+    "set the AWS_SECRET_ACCESS_KEY that belongs to the access key",
+    "check AWS_ACCESS_KEY_ID; a temporary key also needs AWS_SESSION_TOKEN",
+    "if it has that, check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
+    "set STATEMESH_BACKUP_PASSPHRASE to the one that they were made with",
+    "no backup matches --at '20261224' --volume 'db'; the folder has none",
+  ]) {
+    equal(/AWS_|STATEMESH_|--/.test(consoleText(message)), false, message);
+  }
 });
 
 test("a review has no API paths", () => {

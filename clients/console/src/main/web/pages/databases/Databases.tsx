@@ -6,16 +6,15 @@ import type { Bucket, Resource } from "../../api/resources";
 import { bytes, quantity, words } from "../../core/format";
 import { link } from "../../core/route";
 import type { Scope } from "../../shell/scope";
-import { DeleteButton, FormButton } from "../../ui/actions";
+import { DeleteButton } from "../../ui/actions";
 import { Empty, Loaded } from "../../ui/feedback";
-import { SelectField } from "../../ui/fields";
 import { usePoll, useWatch } from "../../ui/hooks";
 import { Card, Page } from "../../ui/layout";
 import { Table } from "../../ui/Table";
 import { Phase, Time } from "../../ui/values";
 import { FundsNotice } from "../money/FundsNotice";
 import { DeletedStores } from "../storage/DeletedStores";
-import { createDatabase, DatabaseName, DatabaseSizeFields, RestoreDatabase } from "./DatabaseFields";
+import { NewDatabase, RestoreDatabase } from "./DatabaseFields";
 
 const ARCHIVE_LABEL = "statemesh.net/database-archive";
 const POLL_MILLIS = 15_000;
@@ -73,29 +72,8 @@ function KeptBackups({ scope, databases }: { scope: Scope; databases: Database[]
 
 export function Databases({ scope }: { scope: Scope }) {
   const databases = useWatch<Database>(kubePath(scope.name, "databases"));
-  const button = (
-    <FormButton
-      label="New database"
-      title="Create a database"
-      tone="primary"
-      submit="Create database"
-      work={(fields) => createDatabase(scope, fields, { engine: fields.engine })}
-    >
-      <DatabaseName label="Name" />
-      <SelectField
-        label="Engine"
-        name="engine"
-        options={[
-          ["postgres", "PostgreSQL"],
-          ["redis", "Redis"],
-        ]}
-        hint="PostgreSQL is backed up to a bucket. The project's first bucket starts an S3 server, which is charged like an application."
-      />
-      <DatabaseSizeFields scope={scope} />
-    </FormButton>
-  );
   return (
-    <Page title="Databases" about="PostgreSQL and Redis on replicated volumes." actions={scope.canEdit && button}>
+    <Page title="Databases" about="PostgreSQL and Redis on replicated volumes." actions={scope.canEdit && <NewDatabase scope={scope} />}>
       <FundsNotice scope={scope} />
       <Loaded from={databases}>
         {(items) => (

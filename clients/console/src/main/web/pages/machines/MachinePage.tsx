@@ -14,6 +14,7 @@ import { Status, WebLink } from "../../ui/values";
 import { PowerButtons } from "../apps/ApplicationPage";
 import { Events } from "../apps/Overview";
 import { FundsNotice } from "../money/FundsNotice";
+import { MachineSnapshots } from "./MachineSnapshots";
 import { sizeOf } from "./Machines";
 
 /** The container and the socket are those of net.statemesh.api.vm.RunnerPod. */
@@ -60,6 +61,7 @@ export function MachinePage({ scope, name }: { scope: Scope; name: string }) {
                 )}
               </Card>
             )}
+            <MachineSnapshots scope={scope} machine={machine} />
             <Events project={scope.name} application={name} />
           </Page>
         );

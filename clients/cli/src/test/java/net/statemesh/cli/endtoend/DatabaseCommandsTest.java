@@ -15,6 +15,7 @@ import net.statemesh.api.application.EnvVariable;
 import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.api.database.DatabaseSpec;
+import net.statemesh.api.run.Run;
 import net.statemesh.cli.ZoneContext;
 import net.statemesh.cli.application.Databases;
 import net.statemesh.cli.application.Statuses;
@@ -72,7 +73,7 @@ class DatabaseCommandsTest extends EndToEndFixture {
         assertThat(refusal("databases create bad --size 10Mi")).contains("'10Mi'", "1Gi");
         assertThat(refusal("databases create bad --cpu much")).contains("--cpu is 'much'");
         assertThat(refusal("databases create bad --backup-every 90m")).contains("whole hours");
-        assertThat(refusal("databases create bad --engine redis --retention-days 3"))
+        assertThat(refusal("databases create bad --engine redis --backup-every 6h"))
                 .contains("only to a PostgreSQL");
         assertThat(refusal("databases create bad --backup-to http://s3.example/b"))
                 .contains("https://");
@@ -137,7 +138,7 @@ class DatabaseCommandsTest extends EndToEndFixture {
                         entry("REPORTS_URL", "database.reports DATABASE_URL"));
         assertThat(ok("databases info main")).containsPattern("Used by +application/web");
         assertThat(refusal("databases delete main --yes")).contains("deploy web --database ''");
-        assertThat(refusal("databases backups cache --now")).contains("volumes backup db-cache");
+        assertThat(refusal("databases backups cache --now")).contains("'cache' has no backups");
 
         ok("deploy web --database= --no-wait");
         assertThat(variables("web")).containsOnlyKeys("MODE");

@@ -2,6 +2,7 @@
 package net.statemesh.cli.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.api.volume.ZoneBackups;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.DeployListener;
@@ -47,6 +49,8 @@ final class ComposeDeployment {
     private final Map<String, GivenSecrets> secrets = new HashMap<>();
     private final Map<Build, BuiltImage> images = new HashMap<>();
 
+    private boolean backsUpVolumes;
+
     ComposeDeployment(DeployContext context, DeployMode mode, FileSettings settings) {
         this.context = context;
         this.applications = context.applications();
@@ -57,6 +61,7 @@ final class ComposeDeployment {
     }
 
     DeployResult run(DeployFiles files) {
+        backsUpVolumes = files.backsUpVolumes();
         Stack planned = translated(files);
         ObjectDeployment deployment = new ObjectDeployment(context, mode, deployed, true);
         DeployedStack present = new DeployedStack(applications, planned.name());
@@ -65,6 +70,12 @@ final class ComposeDeployment {
                         .toList(),
                 files);
         files.check(planned);
+        if (backsUpVolumes
+                && planned.workloads().stream()
+                        .anyMatch(workload -> !workload.spec().volumes().isEmpty())) {
+            listener.progress(
+                    "  ! Each volume is backed up every day to a bucket of the zone. The project's object server stores the backups, and is charged.");
+        }
         Stack stack = planned.built(workload -> {
             String image = present.image(workload);
             deployed.know(image, List.of()); // It stands in for an image that is not built yet.
@@ -183,16 +194,18 @@ final class ComposeDeployment {
         return new Manifest(attachments.application().set("spec", Statuses.tree(spec)), service.origin());
     }
 
-    private static List<Manifest> manifests(Stack stack) {
+    private List<Manifest> manifests(Stack stack) {
         return stack.workloads().stream()
                 .flatMap(workload -> manifests(stack, workload).stream())
                 .toList();
     }
 
-    private static List<Manifest> manifests(Stack stack, Workload workload) {
+    private List<Manifest> manifests(Stack stack, Workload workload) {
         String origin = workload.place().file() + ":" + workload.place().line();
-        return stack.objects(workload).stream()
-                .map(object -> new Manifest(object, origin))
-                .toList();
+        List<ObjectNode> objects = stack.objects(workload);
+        if (backsUpVolumes && !workload.spec().volumes().isEmpty()) {
+            objects.getLast().withObject("/metadata/labels").put(ZoneBackups.LABEL, "true");
+        }
+        return objects.stream().map(object -> new Manifest(object, origin)).toList();
     }
 }

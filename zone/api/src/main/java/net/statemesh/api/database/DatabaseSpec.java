@@ -32,7 +32,7 @@ public record DatabaseSpec(
         @JsonPropertyDescription("If true, clients outside the zone can connect over TLS.")
         Boolean publicAccess,
 
-        @JsonPropertyDescription("Backups and WAL archiving of PostgreSQL. Redis has neither.")
+        @JsonPropertyDescription("Backups of the database. Redis uses only enabled and retentionDays.")
         Backups backups,
 
         @JsonPropertyDescription("Fills a new PostgreSQL database from backups. It is read only at creation.") @Nullable

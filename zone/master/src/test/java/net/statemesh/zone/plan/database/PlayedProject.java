@@ -43,6 +43,7 @@ final class PlayedProject implements DatabaseObservation.Surroundings {
     String image = "postgres:1";
     Status.Server server = Status.Server.of(Status.Phase.READY, "15.8");
     boolean applies = true;
+    boolean isScheduled = true;
 
     private final Map<String, HasMetadata> objects = new TreeMap<>();
     private int counter;
@@ -93,7 +94,7 @@ final class PlayedProject implements DatabaseObservation.Surroundings {
                             new ServiceImages.Ready(image),
                             application,
                             claim,
-                            application == null || claim == null ? null : agent(name),
+                            application == null || claim == null || !isScheduled ? null : agent(name),
                             now),
                     () -> "random" + (1000 + counter++));
             planner.plan().forEach(step -> carryOut(name, step));
