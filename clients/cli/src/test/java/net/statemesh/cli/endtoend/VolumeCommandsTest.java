@@ -20,6 +20,9 @@ import java.util.Map;
 import net.statemesh.api.run.Run;
 import net.statemesh.api.vm.VmSettings;
 import net.statemesh.api.volume.BackupAccess;
+import net.statemesh.api.volume.Volume;
+import net.statemesh.api.volume.VolumeNames;
+import net.statemesh.api.volume.VolumeSpec;
 import net.statemesh.cli.ZoneContext;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -81,6 +84,25 @@ class VolumeCommandsTest extends EndToEndFixture {
         return controller
                 .credentials(BackupAccess.SECRET, BackupAccess.keyOf(STORE + folder))
                 .orElse("");
+    }
+
+    /** The folder and the number of backups to keep. */
+    private static String scheduleOf(String name) {
+        String uid = controller
+                .client
+                .persistentVolumeClaims()
+                .withName(name)
+                .require()
+                .getMetadata()
+                .getUid();
+        VolumeSpec.Backup backup = controller
+                .client
+                .resources(Volume.class)
+                .withName(VolumeNames.idOfClaim(uid))
+                .require()
+                .getSpec()
+                .backup();
+        return backup == null ? "" : backup.url() + " " + backup.keep();
     }
 
     /** A volume with backups in the folder of its name. */
@@ -203,7 +225,7 @@ class VolumeCommandsTest extends EndToEndFixture {
         ok(Map.of(), "restore third --backup second");
 
         for (String name : List.of("second", "third")) {
-            assertThat(ok(Map.of(), "info " + name).out()).contains(STORE + "first/restored/" + name, "keeps 14");
+            assertThat(scheduleOf(name)).isEqualTo(STORE + "first/restored/" + name + " 14");
             assertThat(keysOf("first/restored/" + name)).isEqualTo(keysOf("first"));
         }
     }
@@ -217,19 +239,19 @@ class VolumeCommandsTest extends EndToEndFixture {
                                         .split(" ", -1))
                         .code())
                 .isZero();
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> volumes(Map.of(), "info db-cache").out().contains("Healthy"));
+        backedUp("db-cache");
+        ok(Map.of(), "backup db-cache --off");
         String[] restore = "databases restore copy --from cache --no-wait -o json".split(" ", -1);
         assertThat(run(Map.of(), home, restore).out()).contains("'cache' has no backups");
         ok(key("writer", PASSPHRASE, "words"), "backup db-cache --to " + STORE + "cache");
+        ok(Map.of(), "backup db-cache --keep 5");
 
         JsonNode spec = onlyDocument(run(Map.of(), home, restore)).path("spec");
 
         assertThat(spec.toString())
                 .contains("\"engine\":\"redis\"", "\"adoptVolume\":true", "\"memory\":\"1Gi\"", "\"retentionDays\":3");
         assertThat(json("info db-copy").at("/restore/source").asText()).isEqualTo(STORE + "cache#");
-        assertThat(ok(Map.of(), "info db-copy").out()).contains(STORE + "cache/restored/db-copy");
+        assertThat(scheduleOf("db-copy")).isEqualTo(STORE + "cache/restored/db-copy 5");
     }
 
     @Test
@@ -254,8 +276,8 @@ class VolumeCommandsTest extends EndToEndFixture {
         Run restore = run(Map.of(), home, "vms restore web good --yes --no-wait".split(" ", -1));
 
         assertThat(restore.code()).as(restore.err()).isZero();
-        assertThat(ok(Map.of(), "info web-root-r1").out()).contains(STORE + "web", "keeps 9");
-        assertThat(ok(Map.of(), "info web-root").out()).doesNotContain("keeps");
+        assertThat(scheduleOf("web-root-r1")).isEqualTo(STORE + "web 9");
+        assertThat(scheduleOf("web-root")).isEmpty();
     }
 
     @Test
