@@ -15,6 +15,8 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.store.BucketErrors;
+import net.statemesh.cli.store.ProjectBuckets;
 
 /** Implements {@code deploy --bucket NAME[:KEY]}, which gives an application the variables of one access key. */
 public final class BucketBinding {

@@ -10,6 +10,9 @@ import net.statemesh.api.dependents.Dependent;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Facts;
+import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.BucketView;
+import net.statemesh.cli.store.ProjectBuckets;
 
 /** {@code buckets info}. */
 final class BucketInfo extends BucketVerb {
@@ -40,7 +43,7 @@ final class BucketInfo extends BucketVerb {
         } else {
             facts.say("Stored on", "the volume " + ObjectServerNames.NAME);
             facts.say("Objects", bucket.objects() + (spec.maxObjects() == null ? "" : " of " + spec.maxObjects()));
-            facts.say("Size", bucket.size() + (spec.quota() == null ? "" : " of " + spec.quota()));
+            facts.say("Size", size(bucket) + (spec.quota() == null ? "" : " of " + spec.quota()));
         }
         facts.say(
                 "Settings",
@@ -59,5 +62,10 @@ final class BucketInfo extends BucketVerb {
     private static String list(Stream<String> items) {
         String text = items.collect(Collectors.joining(", "));
         return text.isEmpty() ? "-" : text;
+    }
+
+    static String size(BucketView bucket) {
+        Long bytes = bucket.status().sizeBytes();
+        return bytes == null ? "-" : Sizes.binary(bytes);
     }
 }

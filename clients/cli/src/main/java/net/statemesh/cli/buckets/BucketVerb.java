@@ -8,6 +8,10 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.BucketErrors;
+import net.statemesh.cli.store.BucketView;
+import net.statemesh.cli.store.BucketWatch;
+import net.statemesh.cli.store.ProjectBuckets;
 import picocli.CommandLine.Parameters;
 
 /** A command for one bucket. */

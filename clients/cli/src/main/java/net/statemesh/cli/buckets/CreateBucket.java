@@ -13,6 +13,10 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.BucketErrors;
+import net.statemesh.cli.store.BucketView;
+import net.statemesh.cli.store.BucketWatch;
+import net.statemesh.cli.store.ProjectBuckets;
 import picocli.CommandLine.Mixin;
 
 /** {@code buckets create}. A bucket that gets stuck while the command waits is deleted again. */

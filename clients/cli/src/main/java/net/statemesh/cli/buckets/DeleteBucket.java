@@ -8,6 +8,10 @@ import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.BucketErrors;
+import net.statemesh.cli.store.BucketView;
+import net.statemesh.cli.store.BucketWatch;
+import net.statemesh.cli.store.ProjectBuckets;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -33,7 +37,7 @@ final class DeleteBucket extends BucketVerb {
         if (!force && bucket.status().wasProvisioned() && !bucket.isDeleted()) {
             requireEmpty(buckets, console);
         }
-        String contents = bucket.status().objects() == null ? "" : " (" + bucket.objects() + ", " + bucket.size() + ")";
+        String contents = bucket.status().objects() == null ? "" : " (" + bucket.objects() + ", " + BucketInfo.size(bucket) + ")";
         if (!confirmation.given(
                 session,
                 "Delete the bucket '" + name + "'" + (force ? " and erase all of its objects" + contents : "") + "?")) {

@@ -16,6 +16,9 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.Format;
+import net.statemesh.cli.store.BucketErrors;
+import net.statemesh.cli.store.BucketView;
+import net.statemesh.cli.store.ProjectBuckets;
 import net.statemesh.machine.Json;
 
 /** Prints the environment variables with which a client outside the zone uses a key. */

@@ -8,8 +8,10 @@ import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Ages;
-import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
+import net.statemesh.cli.output.Listing;
+import net.statemesh.cli.store.BucketView;
+import net.statemesh.cli.store.ProjectBuckets;
 
 /** {@code buckets list}. */
 final class ListBuckets extends ProjectVerb {
@@ -24,7 +26,7 @@ final class ListBuckets extends ProjectVerb {
                 Column.of("NAME", BucketView::name),
                 Column.of("PHASE", BucketView::phase),
                 Column.of("OBJECTS", BucketView::objects),
-                Column.of("SIZE", BucketView::size),
+                Column.of("SIZE", BucketInfo::size),
                 Column.of("QUOTA", bucket -> Objects.toString(bucket.spec().quota(), "-")),
                 Column.of("ACCESS", BucketView::access),
                 Column.of("AGE", bucket -> Ages.ofObject(bucket.document(), now)),

@@ -8,6 +8,9 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.output.Console;
+import net.statemesh.cli.store.BucketErrors;
+import net.statemesh.cli.store.BucketView;
+import net.statemesh.cli.store.ProjectBuckets;
 import picocli.CommandLine.Mixin;
 
 /** {@code buckets update}. */

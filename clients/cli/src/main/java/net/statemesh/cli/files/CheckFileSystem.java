@@ -7,6 +7,8 @@ import java.util.List;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.MetadataService;
+import net.statemesh.cli.store.ProjectFileSystems;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -8,6 +8,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.volume.BackupAccess;
+import net.statemesh.cli.store.FileSystemErrors;
 import net.statemesh.cli.volumes.BucketOptions;
 
 /** The passphrase and the bucket keys in the environment. They are not options, because other users of the machine can see arguments. */

@@ -14,6 +14,9 @@ import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.FileSystemView;
+import net.statemesh.cli.store.MetadataService;
+import net.statemesh.cli.store.ProjectFileSystems;
 import picocli.CommandLine.Parameters;
 
 /** {@code files info}. */

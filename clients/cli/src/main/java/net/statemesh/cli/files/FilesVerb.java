@@ -8,6 +8,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Facts;
+import net.statemesh.cli.store.ProjectFileSystems;
 
 /** The base of the {@code files} commands. */
 abstract class FilesVerb extends ProjectVerb {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.buckets;
+package net.statemesh.cli.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -38,15 +38,15 @@ public record ProjectBuckets(ApiClient api, String project) {
         }
     }
 
-    String path() {
+    public String path() {
         return "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(project) + "/buckets";
     }
 
-    String path(String name) {
+    public String path(String name) {
         return path() + "/" + ApiPaths.encode(name);
     }
 
-    List<BucketView> all() {
+    public List<BucketView> all() {
         List<BucketView> all = api.list(path()).stream().map(BucketView::new).toList();
         if (all.isEmpty()) {
             Projects.require(api, project);
@@ -54,7 +54,7 @@ public record ProjectBuckets(ApiClient api, String project) {
         return all;
     }
 
-    BucketView find(String name) {
+    public BucketView find(String name) {
         return Optional.of(name)
                 .filter(Hostnames::isDnsName)
                 .flatMap(_ -> api.find(path(name)))
@@ -67,7 +67,7 @@ public record ProjectBuckets(ApiClient api, String project) {
                         List.of("statemesh buckets list")));
     }
 
-    BucketView create(String name, ObjectNode spec) {
+    public BucketView create(String name, ObjectNode spec) {
         ObjectNode bucket =
                 Json.object().put("apiVersion", ApiGroup.API_VERSION).put("kind", "Bucket");
         bucket.putObject("metadata").put("name", name);
@@ -77,7 +77,7 @@ public record ProjectBuckets(ApiClient api, String project) {
     /**
      * Applies a merge patch of the spec, which {@code change} derives from the latest state, again after each conflict.
      */
-    BucketView change(String name, BiConsumer<BucketView, ObjectNode> change) {
+    public BucketView change(String name, BiConsumer<BucketView, ObjectNode> change) {
         return Conflicts.retry(() -> {
             BucketView current = find(name);
             ObjectNode patch = Json.object();
@@ -89,7 +89,7 @@ public record ProjectBuckets(ApiClient api, String project) {
     }
 
     /** Asks the master for a new status, because the last one can be seconds old. */
-    void requestRefresh(String name) {
+    public void requestRefresh(String name) {
         ObjectNode patch = Json.object();
         patch.withObject("/metadata/annotations")
                 .put(Bucket.REFRESH, UUID.randomUUID().toString());
@@ -97,7 +97,7 @@ public record ProjectBuckets(ApiClient api, String project) {
     }
 
     /** Tells the zone not to keep the key's present credentials for the sake of mounts. */
-    void markLeaked(String name, String key) {
+    public void markLeaked(String name, String key) {
         String path = ApiPaths.secrets(project) + "/" + BucketSecret.name(name, key);
         ObjectNode patch = Json.object();
         patch.putObject("metadata").putObject("annotations").put(BucketSecret.LEAKED, "true");
@@ -105,15 +105,15 @@ public record ProjectBuckets(ApiClient api, String project) {
     }
 
     /** Omits terminating pods and the replicas of applications, which the zone waits for itself. */
-    Dependents dependents() {
+    public Dependents dependents() {
         return ProjectDependents.read(api, project).withoutReplicas();
     }
 
-    Dependents visibleDependents() {
+    public Dependents visibleDependents() {
         return ProjectDependents.visible(api, project).withoutReplicas();
     }
 
-    static BucketKey key(BucketView bucket, String name) {
+    public static BucketKey key(BucketView bucket, String name) {
         return bucket.spec()
                 .key(name)
                 .orElseThrow(() -> new StateMeshException(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.buckets;
+package net.statemesh.cli.store;
 
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.ErrorKind;

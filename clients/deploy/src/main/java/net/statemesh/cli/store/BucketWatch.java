@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.buckets;
+package net.statemesh.cli.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
@@ -11,25 +11,25 @@ import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ObjectStates;
-import net.statemesh.cli.output.Console;
+import net.statemesh.cli.application.DeployListener;
 
 /** Waits for a bucket, and shows what it waits for. A timeout throws. */
-final class BucketWatch {
+public final class BucketWatch {
     private final ProjectBuckets buckets;
-    private final Console console;
+    private final DeployListener listener;
     private final String name;
     private String shown = "";
 
-    BucketWatch(ProjectBuckets buckets, Console console, String name) {
+    public BucketWatch(ProjectBuckets buckets, DeployListener listener, String name) {
         this.buckets = buckets;
-        this.console = console;
+        this.listener = listener;
         this.name = name;
     }
 
     /**
      * Returns the bucket once its spec is in force or it is stuck, so callers must check {@link BucketView#isServing}.
      */
-    BucketView settled(Duration timeout) {
+    public BucketView settled(Duration timeout) {
         return await(
                 timeout,
                 found -> Optional.of(found.orElseGet(() -> buckets.find(name)))
@@ -37,7 +37,7 @@ final class BucketWatch {
     }
 
     /** Returns once the Bucket is gone, and fails if it has to stay. */
-    void gone(BucketView deleted, Duration timeout) {
+    public void gone(BucketView deleted, Duration timeout) {
         JsonNode uid = deleted.document().at("/metadata/uid");
         await(timeout, found -> {
             BucketView bucket = found.filter(
@@ -91,7 +91,7 @@ final class BucketWatch {
     private void show(BucketView bucket) {
         if (!bucket.message().isEmpty() && !bucket.message().equals(shown)) {
             shown = bucket.message();
-            console.progress("  " + shown);
+            listener.progress("  " + shown);
         }
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.files;
+package net.statemesh.cli.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -18,37 +18,37 @@ public record FileSystemView(JsonNode document) {
         return Json.standard().convertValue(document.path("spec"), FileSystemSpec.class);
     }
 
-    FileSystemStatus status() {
+    public FileSystemStatus status() {
         return document.has("status")
                 ? Json.standard().convertValue(document.get("status"), FileSystemStatus.class)
                 : FileSystemStatus.NEW;
     }
 
-    boolean isObserved() {
+    public boolean isObserved() {
         return status().observedGeneration()
                 == document.at("/metadata/generation").asLong();
     }
 
-    boolean isReady() {
+    public boolean isReady() {
         return status().phase() == FileSystemStatus.Phase.READY;
     }
 
-    String phase() {
+    public String phase() {
         return document.at("/status/phase").asText("Pending");
     }
 
-    String state() {
+    public String state() {
         return phase() + (status().message() == null ? "" : ": " + status().message());
     }
 
-    String bucket() {
+    public String bucket() {
         FileSystemSpec.OwnBucket own = spec().bucket();
         return own == null
                 ? FileSystemNames.service(name()) + " (zone)"
                 : own.url() + (own.existingObjects() ? " (read-only)" : "");
     }
 
-    String quota() {
+    public String quota() {
         Quantity size = spec().size();
         return size == null ? "none" : size.toString();
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.files;
+package net.statemesh.cli.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -25,20 +25,18 @@ import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
-import net.statemesh.cli.output.Console;
-import net.statemesh.cli.projects.ProjectLookup;
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeView;
 import net.statemesh.cli.text.Nearest;
+import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.application.Projects;
 import net.statemesh.machine.Json;
 
 /** The file systems of a project, through the API. Deletions do not check for {@link #users}; callers must. */
 public record ProjectFileSystems(ApiClient api, String project) {
-    String path() {
+    public String path() {
         return collection("filesystems");
     }
 
-    String path(String name) {
+    public String path(String name) {
         return path() + "/" + ApiPaths.encode(name);
     }
 
@@ -50,16 +48,16 @@ public record ProjectFileSystems(ApiClient api, String project) {
         return "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(project) + "/" + resource;
     }
 
-    List<FileSystemView> all() {
+    public List<FileSystemView> all() {
         List<FileSystemView> all =
                 api.list(path()).stream().map(FileSystemView::new).toList();
         if (all.isEmpty()) {
-            ProjectLookup.require(api, project);
+            Projects.require(api, project);
         }
         return all;
     }
 
-    Optional<FileSystemView> lookUp(String name) {
+    public Optional<FileSystemView> lookUp(String name) {
         return Optional.of(name)
                 .filter(Hostnames::isDnsLabel)
                 .flatMap(_ -> api.find(path(name)))
@@ -102,7 +100,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
     }
 
     /** Creates the Secret with the passphrase and the bucket keys, or changes some of its entries. */
-    void storeKeys(String name, Map<String, String> entries) {
+    public void storeKeys(String name, Map<String, String> entries) {
         String secretName = FileSystemNames.keysSecret(name);
         ObjectNode secret = Json.object().put("apiVersion", "v1").put("kind", "Secret");
         secret.putObject("metadata").put("name", secretName).putObject("labels").put(FileSystemNames.LABEL, name);
@@ -115,7 +113,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
         }
     }
 
-    void deleteKeys(String name) {
+    public void deleteKeys(String name) {
         String path = secretPath(FileSystemNames.keysSecret(name));
         api.find(path).ifPresent(_ -> api.delete(path));
     }
@@ -125,7 +123,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
     }
 
     /** Returns the Bucket that the master has created for this name. It can outlive the file system. */
-    Optional<JsonNode> zoneBucket(String name) {
+    public Optional<JsonNode> zoneBucket(String name) {
         return api.find(bucketPath(name))
                 .filter(bucket -> bucket.at("/metadata/labels")
                         .path(FileSystemNames.LABEL)
@@ -133,7 +131,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
                         .equals(name));
     }
 
-    void destroyZoneBucket(String name) {
+    public void destroyZoneBucket(String name) {
         if (zoneBucket(name).isPresent()) {
             ObjectNode patch = Json.object();
             patch.putObject("spec").put("deleteObjects", true);
@@ -142,22 +140,22 @@ public record ProjectFileSystems(ApiClient api, String project) {
         }
     }
 
-    ProjectVolumes volumes() {
+    public ProjectVolumes volumes() {
         return new ProjectVolumes(api, project);
     }
 
-    Optional<VolumeView> metadataVolume(String name) {
+    public Optional<VolumeView> metadataVolume(String name) {
         return volumes().all().stream()
                 .filter(volume -> !volume.isDeleted() && volume.name().equals(FileSystemNames.metadataClaim(name)))
                 .findFirst();
     }
 
     /** Returns the names of the claims that this file system serves. */
-    List<String> claims(String name) {
+    public List<String> claims(String name) {
         return dependents().claimsOf(name);
     }
 
-    Dependents dependents() {
+    public Dependents dependents() {
         return ProjectDependents.read(api, project);
     }
 
@@ -165,7 +163,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
      * Returns the URL at which pods reach a folder. They cannot always resolve the public endpoint of the project's own
      * object server, and its traffic would be charged.
      */
-    String fromPods(String url) {
+    public String fromPods(String url) {
         return dependents()
                 .folder(url)
                 .filter(BucketFolder::isInProject)
@@ -180,7 +178,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
     }
 
     /** Returns the workloads that name the file system, also stopped ones, and the unfinished pods that mount it. */
-    List<String> users(String name) {
+    public List<String> users(String name) {
         return dependents().ofFileSystem(name).stream().map(Dependent::toString).toList();
     }
 
@@ -189,7 +187,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
     }
 
     /** Waits until the file system is ready or has failed, and shows its progress. */
-    FileSystemView await(String name, Duration timeout, Console console) {
+    public FileSystemView await(String name, Duration timeout, DeployListener listener) {
         AtomicReference<String> shown = new AtomicReference<>("");
         return new ObjectStates(api, path(), name)
                 .await(timeout, found -> {
@@ -200,7 +198,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
                     }
                     String message = current.status().message();
                     if (current.isObserved() && message != null && !message.equals(shown.getAndSet(message))) {
-                        console.progress("  " + message);
+                        listener.progress("  " + message);
                     }
                     return Optional.<FileSystemView>empty();
                 })
@@ -208,7 +206,7 @@ public record ProjectFileSystems(ApiClient api, String project) {
     }
 
     /** Deletes the resource, and waits until its service has exited. */
-    void remove(String name, Duration timeout) {
+    public void remove(String name, Duration timeout) {
         List<JsonNode> replicas = api.list(ApiPaths.replicas(project, FileSystemNames.service(name)));
         Optional<JsonNode> service = api.find(ApiPaths.application(project, FileSystemNames.service(name)))
                 .filter(application -> application.at("/metadata/labels").has(FileSystemNames.LABEL));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.buckets;
+package net.statemesh.cli.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
@@ -10,31 +10,30 @@ import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.bucket.BucketKey;
 import net.statemesh.api.bucket.BucketSpec;
 import net.statemesh.api.bucket.BucketStatus;
-import net.statemesh.cli.output.Sizes;
 import net.statemesh.machine.Json;
 
 /** A Bucket as the API server returned it. */
-record BucketView(JsonNode document) {
-    String name() {
+public record BucketView(JsonNode document) {
+    public String name() {
         return document.at("/metadata/name").asText();
     }
 
-    BucketSpec spec() {
+    public BucketSpec spec() {
         return Json.standard().convertValue(document.path("spec"), BucketSpec.class);
     }
 
-    BucketStatus status() {
+    public BucketStatus status() {
         return document.has("status")
                 ? Json.standard().convertValue(document.path("status"), BucketStatus.class)
                 : BucketStatus.NEW;
     }
 
-    boolean isDeleted() {
+    public boolean isDeleted() {
         return document.path("metadata").has("deletionTimestamp");
     }
 
     /** Whether the status describes the current spec and the last request for a refresh. */
-    boolean isObserved() {
+    public boolean isObserved() {
         return status().observedGeneration()
                         == document.at("/metadata/generation").asLong()
                 && Objects.equals(
@@ -47,40 +46,35 @@ record BucketView(JsonNode document) {
     /**
      * Whether the observed settings and keys are in force. A deleted bucket serves while it has objects or is in use.
      */
-    boolean isServing() {
+    public boolean isServing() {
         return status().phase() == BucketStatus.Phase.READY || hasReason(Reason.BUCKET_NOT_EMPTY, Reason.IN_USE);
     }
 
     /** Who can use the bucket without a key. */
-    String access() {
+    public String access() {
         if (spec().publicRead()) {
             return "public-read";
         }
         return status().allowsAnonymous() ? "public (policy or ACL)" : "private";
     }
 
-    boolean hasReason(String... reasons) {
+    public boolean hasReason(String... reasons) {
         return Arrays.asList(reasons).contains(status().reason());
     }
 
-    String phase() {
+    public String phase() {
         return document.at("/status/phase").asText("Pending");
     }
 
-    String message() {
+    public String message() {
         return Objects.toString(status().message(), "");
     }
 
-    String size() {
-        Long bytes = status().sizeBytes();
-        return bytes == null ? "-" : Sizes.binary(bytes);
-    }
-
-    String objects() {
+    public String objects() {
         return Objects.toString(status().objects(), "-");
     }
 
-    static String word(BucketKey.Permission permission) {
+    public static String word(BucketKey.Permission permission) {
         return permission.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

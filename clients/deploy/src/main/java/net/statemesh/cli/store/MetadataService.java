@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.files;
+package net.statemesh.cli.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -16,9 +16,9 @@ import net.statemesh.cli.client.RemoteCommand;
 import net.statemesh.machine.Json;
 
 /** Runs administrative commands in the pod of a metadata service, which reaches the bucket and has its keys. */
-record MetadataService(ProjectFileSystems fileSystems, String name) {
+public record MetadataService(ProjectFileSystems fileSystems, String name) {
     /** Returns the command's JSON result. */
-    JsonNode run(List<String> arguments) {
+    public JsonNode run(List<String> arguments) {
         if (fileSystems.findReady(name).spec().showsExistingObjects()) {
             throw new StateMeshException(
                     FileSystemErrors.INVALID,
@@ -65,7 +65,7 @@ record MetadataService(ProjectFileSystems fileSystems, String name) {
                 List.of("statemesh logs " + FileSystemNames.service(name)));
     }
 
-    static List<String> texts(JsonNode array) {
+    public static List<String> texts(JsonNode array) {
         return array.valueStream().map(JsonNode::asText).toList();
     }
 }
