@@ -3,6 +3,7 @@ package net.statemesh.cli.buckets;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import net.statemesh.api.error.StateMeshException;
+import net.statemesh.cli.store.BucketErrors;
 import net.statemesh.cli.store.TypedSize;
 import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;

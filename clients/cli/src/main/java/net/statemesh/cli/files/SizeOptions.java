@@ -6,6 +6,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.validation.FileSystemValidation;
 import net.statemesh.api.validation.Violation;
+import net.statemesh.cli.store.FileSystemErrors;
 import net.statemesh.cli.store.TypedSize;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
