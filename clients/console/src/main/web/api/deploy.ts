@@ -32,15 +32,9 @@ export async function followSteps<R>(
   return result;
 }
 
-/** Runs a deploy or a rollback until its release serves, and reports each line of its progress. */
-export async function rollOut(
-  project: string,
-  verb: "deploy" | "rollback",
-  body: object,
-  progress: (line: string) => void,
-  signal?: AbortSignal,
-): Promise<Plan> {
-  const result = await followSteps<Plan>(pathOf("projects", project, verb), body, progress, signal);
+/** Runs a deploy until its release serves, and reports each line of its progress. */
+export async function rollOut(project: string, body: object, progress: (line: string) => void, signal?: AbortSignal): Promise<Plan> {
+  const result = await followSteps<Plan>(pathOf("projects", project, "deploy"), body, progress, signal);
   if (result) return result;
   throw new Problem("The connection ended before the rollout did.", {
     next: ["open the application to see its state; a rollout or a build from Git continues once it has started"],

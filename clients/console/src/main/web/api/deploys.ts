@@ -42,7 +42,7 @@ export async function startDeploy(project: string, request: DeployRequest): Prom
     ...deploys.value.filter((each) => !each.running && !isReplaced(each)).slice(0, MAX_ENDED),
   ]);
   try {
-    const result = await rollOut(project, "deploy", request, progress, signal);
+    const result = await rollOut(project, request, progress, signal);
     update(() => ({ running: false, names: result.applications.map(({ name }) => name) }));
     return result;
   } catch (thrown) {

@@ -107,7 +107,7 @@ scenario("a new customer goes from a wallet to a running, paid application", asy
     await customer.link("Releases").click();
     await customer.press("Roll back");
     await customer.press("Roll back to 1");
-    await customer.sees("release 1 are serving again", 3 * MINUTES);
+    await customer.sees("the settings of release 1 again", 3 * MINUTES);
     await customer.inspect("releases");
     await customer.link("Overview").click();
     match(await customer.figure("Variables").innerText(), /MODE=one/);

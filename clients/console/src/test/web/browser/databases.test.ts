@@ -79,9 +79,7 @@ scenario("a customer manages a database", async (step) => {
   await step("it is deleted only once it is detached, and its backups still restore", async () => {
     await open("databases/orders");
     await customer.press("Delete");
-    await customer.fill({ "Type orders to confirm": "orders" });
-    await customer.press("Delete database");
-    await customer.sees("because the database is attached to shop");
+    await customer.sees("The database 'orders' is in use by application/shop");
     await open("apps/shop/variables");
     await customer.submit("Detach", {}, customer.row("DATABASE_URL"));
     await open("databases/orders");

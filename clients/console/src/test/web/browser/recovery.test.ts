@@ -43,7 +43,7 @@ scenario("the console recovers from a lost connection and an ended login", async
     await customer.press("Delete");
     await customer.fill({ "Type ticker to confirm": "shop" });
     await customer.press("Delete application");
-    await customer.sees("Nothing was deleted");
+    await customer.sees("Nothing was changed");
     await customer.fill({ "Type ticker to confirm": "ticker" });
     await customer.confirm();
     await customer.link("shop").waitFor();

@@ -52,9 +52,7 @@ scenario("a customer manages domains, storage and virtual machines", async (step
     await card.getByText("784 MiB").waitFor();
     await customer.inspect("volumes");
     await customer.press("Delete", card);
-    await customer.fill({ "Type oven-root to confirm": "oven-root" });
-    await customer.press("Delete volume");
-    await customer.sees("because oven uses this volume");
+    await customer.sees("The volume 'oven-root' is in use by");
     await page.keyboard.press("Escape");
   });
 

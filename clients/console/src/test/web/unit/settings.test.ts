@@ -62,14 +62,3 @@ test("a review has no API paths", () => {
     Object.values(lines),
   );
 });
-
-test("an archive cannot be erased until a restore from it has finished", () => {
-  const archive = { metadata: { name: "db-shop-1", labels: { "statemesh.net/database": "shop" } } } as unknown as Database;
-  const erase = (database: string, initialized: boolean) =>
-    requireNoRestoreFrom(archive, [
-      { metadata: { name: "copy" }, spec: { restore: { database } }, status: { server: { initialized } } } as Database,
-    ]);
-  throws(() => erase("shop", false), /copy is being restored/);
-  throws(() => erase("db-shop-1", false), /copy is being restored/);
-  deepEqual([erase("shop", true), erase("other", false)], [undefined, undefined]);
-});

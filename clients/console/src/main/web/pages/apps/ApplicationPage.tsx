@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { request } from "../../api/http";
 import { change, kubePath, withName } from "../../api/kube";
 import type { Application, Resource } from "../../api/resources";
 import { words } from "../../core/format";
-import { link, pathOf } from "../../core/route";
+import { link } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
-import { ActionButton, DeleteButton, FormButton } from "../../ui/actions";
+import { ActionButton, FormButton } from "../../ui/actions";
+import { DeletionButton } from "../../ui/deletion";
 import { Loaded } from "../../ui/feedback";
 import { useWatch } from "../../ui/hooks";
 import { Page, Tabs } from "../../ui/layout";
@@ -36,6 +36,11 @@ const READING = {
   jobs: Jobs,
 };
 const EDITING = { ...READING, terminal: Shell, settings: DeployForm };
+
+const deletionOptions = ({ metadata }: Application) => ({
+  ...(metadata.labels?.["statemesh.net/compose-project"] ? { stack: "Also delete the other services of its stack" } : {}),
+  storage: "Also delete the volumes and shared folders that nothing else uses",
+});
 
 /** Start, stop and restart, for applications and virtual machines. */
 export function PowerButtons({ plural, object }: { plural: string; object: Resource<{ stopped?: boolean }> }) {
@@ -66,16 +71,13 @@ export function ApplicationPage({ scope, name, tab = "overview" }: { scope: Scop
         const actions = (
           <>
             <PowerButtons plural="applications" object={application} />
-            <DeleteButton
+            <DeletionButton
+              project={scope.name}
               kind="application"
               name={name}
-              work={() => request("DELETE", pathOf("projects", scope.name, "applications", name)).then(() => go(parent[1]))}
-            >
-              <p>
-                Its replicas stop, and its address, releases and secret variables are lost. Its volumes are kept, and are charged until you
-                delete them.
-              </p>
-            </DeleteButton>
+              options={deletionOptions(application)}
+              done={() => go(parent[1])}
+            />
           </>
         );
         return (

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-import { useState } from "preact/hooks";
-import { rollOut } from "../../api/deploy";
 import { kubePath, withLabel } from "../../api/kube";
 import type { Release } from "../../api/resources";
 import { consoleText } from "../../core/advice";
 import { changesBetween } from "../../core/changes";
 import { shortDigests } from "../../core/format";
 import { sourceOf } from "../../core/sources";
-import { FormButton } from "../../ui/actions";
 import { Loaded } from "../../ui/feedback";
 import { useWatch } from "../../ui/hooks";
+import { OperationButton } from "../../ui/operations";
 import { Table } from "../../ui/Table";
 import { Name, Status, Time } from "../../ui/values";
 import type { TabProps } from "./tab";
@@ -23,20 +21,17 @@ function Changes({ before, after, name }: { before: object; after: object; name:
 }
 
 function Rollback({ scope, application, release }: TabProps & { release: Release }) {
-  const [progress, setProgress] = useState("");
-  const { number, template } = release.spec;
-  const body = { name: application.metadata.name, release: number };
-  const work = () => rollOut(scope.name, "rollback", body, setProgress).then(() => `The settings of release ${number} are serving again.`);
+  const { number } = release.spec;
   return (
-    <FormButton label="Roll back" title={`Roll back to release ${number}?`} submit={`Roll back to ${number}`} work={work}>
-      <p>
-        This makes a new release with the image and settings of release {number}. Replicas, guards, jobs, volumes and data stay as they are.
-      </p>
-      <code>{template.containers[0]?.image}</code>
-      <p class="muted" role="status">
-        {progress}
-      </p>
-    </FormButton>
+    <OperationButton
+      project={scope.name}
+      operation="rollback"
+      input={() => ({ name: application.metadata.name, release: number })}
+      label="Roll back"
+      title={`Roll back to release ${number}?`}
+      submit={`Roll back to ${number}`}
+      confirmation={`${application.metadata.name} has the code and the settings of release ${number} again.`}
+    />
   );
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { type Database, deleteDatabase, engineOf, isRedis, serverOf } from "../../api/databases";
+import { type Database, engineOf, isRedis, serverOf } from "../../api/databases";
 import { kubePath, withName } from "../../api/kube";
 import type { Application } from "../../api/resources";
 import { consoleText } from "../../core/advice";
@@ -9,9 +9,8 @@ import { link } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
 import { Terminal } from "../../terminal/Terminal";
-import { DeleteButton } from "../../ui/actions";
+import { DeletionButton } from "../../ui/deletion";
 import { Empty, Loaded, Notice } from "../../ui/feedback";
-import { Checkbox } from "../../ui/fields";
 import { useWatch } from "../../ui/hooks";
 import { Page, Tabs } from "../../ui/layout";
 import { NotFound } from "../../ui/NotFound";
@@ -64,21 +63,14 @@ export function DatabasePage({ scope, name, tab }: { scope: Scope; name: string;
       {([database]) => {
         if (!database) return <NotFound what="database" back={parent} />;
         const { phase, message } = database.status ?? {};
-        const archivedUntil = database.status?.backups?.windows?.at(-1)?.to;
         const actions = (
-          <DeleteButton
+          <DeletionButton
+            project={scope.name}
             kind="database"
             name={name}
-            work={({ backups }) => deleteDatabase(database, Boolean(backups)).then(() => go(parent[1]))}
-          >
-            <p>
-              The server and its volume are deleted.{" "}
-              {archivedUntil
-                ? `Its backups reach until ${new Date(archivedUntil).toLocaleString()}. They are kept and charged until you delete them.`
-                : "It has no archive to restore from."}
-            </p>
-            {!isRedis(database) && <Checkbox name="backups" label="Also erase its backups and their passphrase" />}
-          </DeleteButton>
+            options={{ backups: "Also delete its backups" }}
+            done={() => go(parent[1])}
+          />
         );
         return (
           <Page

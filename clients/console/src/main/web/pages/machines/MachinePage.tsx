@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-import { kubePath, remove, withName } from "../../api/kube";
+import { kubePath, withName } from "../../api/kube";
 import type { VirtualMachine } from "../../api/resources";
 import { link } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
 import { Terminal } from "../../terminal/Terminal";
-import { DeleteButton } from "../../ui/actions";
+import { DeletionButton } from "../../ui/deletion";
 import { Loaded, Notice } from "../../ui/feedback";
 import { useWatch } from "../../ui/hooks";
 import { Card, Facts, Page } from "../../ui/layout";
@@ -32,9 +32,13 @@ export function MachinePage({ scope, name }: { scope: Scope; name: string }) {
         const actions = (
           <>
             <PowerButtons plural="virtualmachines" object={machine} />
-            <DeleteButton kind="machine" name={name} work={() => remove("virtualmachines", machine).then(() => go(parent[1]))}>
-              <p>The guest shuts down. Its disks are kept, and are charged until you delete them on the Volumes page.</p>
-            </DeleteButton>
+            <DeletionButton
+              project={scope.name}
+              kind="machine"
+              name={name}
+              options={{ keepDisks: "Keep its disks" }}
+              done={() => go(parent[1])}
+            />
           </>
         );
         return (

@@ -72,6 +72,27 @@ public final class TestBrowser {
         return send("DELETE", path, "");
     }
 
+    /** Asks for the plan of an operation. */
+    public Response plan(String project, String operation, Map<String, ?> input) {
+        return post("/api/projects/" + project + "/operations/" + operation + "/plan", Map.of("input", input));
+    }
+
+    public Response run(String project, String operation, Map<String, ?> input, String digest) {
+        return post(
+                "/api/projects/" + project + "/operations/" + operation + "/run",
+                Map.of("input", input, "digest", digest));
+    }
+
+    /** Plans and runs an operation that must succeed, and returns its plan. */
+    public Response perform(String project, String operation, Map<String, ?> input) {
+        Response plan = plan(project, operation, input).expect(200);
+        assertThat(run(project, operation, input, plan.at("/digest"))
+                        .expect(200)
+                        .text())
+                .contains("\"type\":\"result\"");
+        return plan;
+    }
+
     /** A body that is not a string is sent as JSON. */
     public Response send(String method, String path, Object body) {
         return send(method, path, body, Map.of("Origin", TestConsole.ORIGIN, "Sec-Fetch-Site", "same-origin"));

@@ -126,7 +126,11 @@ abstract class ConsoleAccess extends ZoneSubject<EmbeddedZone> {
         assertThat(request(USER, "POST", "/api/projects/default/deploy", "{\"name\": \"hello\", \"replicas\": 0}")
                         .status())
                 .isEqualTo(403);
-        assertThat(request(USER, "DELETE", "/api/projects/default/applications/hello", "")
+        assertThat(request(
+                                USER,
+                                "POST",
+                                "/api/projects/default/operations/delete-application/plan",
+                                "{\"input\": {\"name\": \"hello\"}}")
                         .status())
                 .isEqualTo(403);
     }

@@ -120,21 +120,19 @@ abstract class ZoneBuilds extends ZoneSubject<EmbeddedZone> {
         serveRepository();
         String request = "{\"name\": \"shop\", \"git\": \"" + REPOSITORY + "#main\", \"port\": 8080}";
 
-        assertThat(console("POST", "plan", request).at("/applications/0/change").asText())
+        assertThat(console("plan", request).at("/applications/0/change").asText())
                 .isEqualTo("created");
-        String url = console("POST", "deploy", request)
-                .at("/result/applications/0/url")
-                .asText();
+        String url = console("deploy", request).at("/result/applications/0/url").asText();
         assertServes(url, "from git");
 
         assertThat(zone.statemesh("apps", "info", "shop").succeeded())
                 .containsPattern("source +\\Q" + REPOSITORY + "#main\\E +[0-9a-f]{40}");
 
-        console("POST", "deploy", "{\"name\": \"shop\", \"secretEnv\": {\"SUFFIX\": \" again\"}}");
+        console("deploy", "{\"name\": \"shop\", \"secretEnv\": {\"SUFFIX\": \" again\"}}");
         assertServes(url, "from git again");
-        console("POST", "rollback", "{\"name\": \"shop\"}");
+        operate("rollback", "shop");
         assertServes(url, "from git");
-        console("DELETE", "applications/shop", "");
+        operate("delete-application", "shop");
         assertThat(zone.kubectl("get", "applications,secrets", "-o", "name").succeeded())
                 .doesNotContain("shop");
     }
@@ -150,7 +148,7 @@ abstract class ZoneBuilds extends ZoneSubject<EmbeddedZone> {
                 .put("front/index.html", "from compose");
 
         assertServes(
-                console("POST", "deploy", request.toString())
+                console("deploy", request.toString())
                         .at("/result/applications/0/url")
                         .asText(),
                 "from compose");
@@ -221,7 +219,7 @@ abstract class ZoneBuilds extends ZoneSubject<EmbeddedZone> {
     }
 
     /** Returns the last line of the response, which must not be an error. */
-    private JsonNode console(String method, String path, String body) {
+    private JsonNode console(String path, String body) {
         String token = zone.kubectl("config", "view", "--raw", "-o", "jsonpath={.users[0].user.token}")
                 .succeeded();
         String url = zone.kubectl("get", "application", Zone.EXAMPLE, "-o", "jsonpath={.status.urls[0]}")
@@ -229,16 +227,7 @@ abstract class ZoneBuilds extends ZoneSubject<EmbeddedZone> {
                         .replaceFirst("//[^.]+([^/]*).*", "//console$1")
                 + "/api/projects/default/" + path;
         String response = zone.curl(
-                        url,
-                        "--fail-with-body",
-                        "--max-time",
-                        "400",
-                        "-X",
-                        method,
-                        "--oauth2-bearer",
-                        token,
-                        "--data-raw",
-                        body)
+                        url, "--fail-with-body", "--max-time", "400", "--oauth2-bearer", token, "--data-raw", body)
                 .succeeded();
         JsonNode last = Shell.json(response.lines().reduce("{}", (_, line) -> line));
         assertThat(last.has("error")).as(response).isFalse();
@@ -253,5 +242,14 @@ abstract class ZoneBuilds extends ZoneSubject<EmbeddedZone> {
         Path folder = Files.createDirectory(zone.home().resolve(name));
         Files.writeString(folder.resolve("Dockerfile"), dockerfile);
         return folder;
+    }
+
+    private void operate(String operation, String application) {
+        ObjectNode request = JsonNodeFactory.instance.objectNode();
+        request.putObject("input").put("name", application);
+        request.set(
+                "digest",
+                console("operations/" + operation + "/plan", request.toString()).get("digest"));
+        console("operations/" + operation + "/run", request.toString());
     }
 }

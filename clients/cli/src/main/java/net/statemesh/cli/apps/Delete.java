@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.apps;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,14 +12,10 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.ManagedApplications;
-import net.statemesh.cli.application.Rollout;
-import net.statemesh.cli.application.Words;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
-import net.statemesh.cli.deploy.Deployer;
-import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.operation.Operation;
+import net.statemesh.cli.operation.deletion.ApplicationDeletion;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,8 +42,16 @@ public final class Delete implements Callable<Integer> {
     @Option(names = "--ignore-missing", description = "Succeed even if an application does not exist.")
     private boolean ignoreMissing;
 
-    @Option(names = "--volumes", description = "Also delete their volumes, which are otherwise kept.")
+    @Option(
+            names = "--volumes",
+            description =
+                    "Also delete their volumes, and the shared volumes of a compose file, unless something else uses them.")
     private boolean withVolumes;
+
+    @Option(
+            names = "--stack",
+            description = "Also delete the other services of their compose project or template instance.")
+    private boolean wholeStack;
 
     @Mixin
     private final Confirmation confirmation = new Confirmation();
@@ -66,19 +71,15 @@ public final class Delete implements Callable<Integer> {
         try (ApiClient api = session.api()) {
             Applications applications = new Applications(api, project.name(session));
             List<ApplicationView> targets = targets(applications);
-            if (targets.isEmpty() || !confirmation.given(session, question(targets, applications.project()))) {
-                return 0;
-            }
-            Rollout rollout = new Rollout(applications, new ConsoleListener(session.console()));
-            for (ApplicationView application : targets) {
-                api.delete(ApiPaths.application(applications.project(), application.name()));
-            }
-            for (ApplicationView application : targets) {
-                if (wait.wanted()) {
-                    rollout.awaitGone(application.name(), wait.timeout());
+            if (!targets.isEmpty()) {
+                Operation<?> deletion = new ApplicationDeletion(applications)
+                        .plan(
+                                targets,
+                                new ApplicationDeletion.Options(
+                                        wholeStack, withVolumes, wait.wanted() ? wait.timeout() : Duration.ZERO));
+                if (confirmation.given(session, deletion.plan())) {
+                    deletion.run(session.console());
                 }
-                session.console().done("deleted  " + application.name());
-                clearAfter(application, applications);
             }
         }
         return 0;
@@ -88,9 +89,7 @@ public final class Delete implements Callable<Integer> {
         List<ApplicationView> targets = new ArrayList<>();
         for (String name : which.names.isEmpty() ? which.ids : which.names) {
             try {
-                ApplicationView found = applications.findExactly(name);
-                ManagedApplications.rejectChange(found.object());
-                targets.add(found);
+                targets.add(applications.findExactly(name));
             } catch (StateMeshException e) {
                 if (!ignoreMissing || !e.code().equals(ClientErrors.NOT_FOUND)) {
                     throw e;
@@ -99,29 +98,5 @@ public final class Delete implements Callable<Integer> {
             }
         }
         return targets;
-    }
-
-    private void clearAfter(ApplicationView application, Applications applications) {
-        Deployer.deleteBelongings(applications, application);
-        ProjectVolumes volumes = new ProjectVolumes(applications.api(), applications.project());
-        for (String name : ProjectVolumes.namedBy(application.object())) {
-            if (withVolumes && volumes.isUsedOnlyBy(name, application.name())) {
-                volumes.all().stream()
-                        .filter(volume -> !volume.isDeleted() && volume.name().equals(name))
-                        .forEach(volume -> session.console().done(volumes.delete(volume, false)));
-            } else {
-                session.console()
-                        .progress("  kept  volume " + name + " with its data; to delete it: statemesh volumes delete "
-                                + name);
-            }
-        }
-    }
-
-    private String question(List<ApplicationView> targets, String project) {
-        List<String> parts = targets.stream()
-                .map(app -> "'" + app.name() + "' (" + Words.count(app.readyReplicas(), "ready replica") + ")")
-                .toList();
-        return "Delete " + String.join(", ", parts) + " in project '" + project
-                + (withVolumes ? "', volumes included?" : "'?");
     }
 }

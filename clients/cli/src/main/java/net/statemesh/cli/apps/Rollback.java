@@ -6,9 +6,13 @@ import java.util.concurrent.Callable;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
+import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.deploy.DeployOptions;
+import net.statemesh.cli.deploy.DeployResult;
 import net.statemesh.cli.deploy.Deployer;
+import net.statemesh.cli.operation.Operation;
+import net.statemesh.cli.operation.rollback.ApplicationRollback;
 import net.statemesh.cli.output.OutputOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -45,10 +49,14 @@ public final class Rollback implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ApiClient api = session.api()) {
-            Deployer deployer = new BuildFlags().deployer(session, api, project.name(session), false);
+            String projectName = project.name(session);
+            Deployer deployer = new BuildFlags().deployer(session, api, projectName, false);
             DeployOptions options = new DeployOptions(false, wait.wanted(), wait.timeout(), Set.of());
-            new DeployReport(session.console(), output.format(), false)
-                    .print(deployer.rollback(name.value(), to, options));
+            Operation<DeployResult> rollback = new ApplicationRollback(
+                            new Applications(api, projectName), _ -> deployer)
+                    .plan(name.value(), to, options);
+            session.console().show(rollback.plan());
+            new DeployReport(session.console(), output.format(), false).print(rollback.run(session.console()));
         }
         return 0;
     }

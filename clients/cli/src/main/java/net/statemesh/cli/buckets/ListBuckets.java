@@ -8,8 +8,8 @@ import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.output.Ages;
-import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.Listing;
+import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.store.BucketView;
 import net.statemesh.cli.store.ProjectBuckets;
 

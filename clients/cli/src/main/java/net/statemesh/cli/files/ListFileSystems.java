@@ -6,8 +6,8 @@ import java.util.List;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.output.Ages;
 import net.statemesh.cli.output.Console;
-import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.Listing;
+import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.store.FileSystemView;
 import net.statemesh.cli.store.ProjectFileSystems;
 

@@ -1,34 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.projects;
 
-import java.util.List;
 import java.util.concurrent.Callable;
 import net.statemesh.api.SystemNames;
-import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.ZoneContext;
-import net.statemesh.cli.application.Databases;
-import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
-import net.statemesh.cli.store.ProjectBuckets;
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeErrors;
-import net.statemesh.cli.store.VolumeView;
+import net.statemesh.cli.operation.Operation;
+import net.statemesh.cli.operation.deletion.ProjectDeletion;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code projects delete}. It refuses a project that still has databases, buckets or StateMesh volumes. */
+/** {@code projects delete}. */
 @Command(mixinStandardHelpOptions = true)
 public final class DeleteProject implements Callable<Integer> {
     private final Session session;
 
     @Parameters(paramLabel = "NAME", description = "Full name of the project.")
     private String name = "";
+
+    @Option(
+            names = "--stores",
+            description =
+                    "Also delete its databases, file systems, buckets and volumes. Otherwise a project that has any is refused.")
+    private boolean withStores;
 
     @Mixin
     private final Confirmation confirmation = new Confirmation();
@@ -42,39 +41,16 @@ public final class DeleteProject implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (name.equals(SystemNames.DEFAULT_PROJECT)) {
-            throw new StateMeshException(
-                    CliErrors.USAGE,
-                    "Project 'default' is part of every zone and cannot be deleted.",
-                    "statemesh apps delete NAME… --project default");
-        }
         try (ApiClient api = session.api()) {
-            if (api.find(ApiPaths.project(name)).isEmpty()) {
-                throw Projects.unknown(api, name);
+            Operation<Boolean> deletion = new ProjectDeletion(
+                            api, name, () -> SelfServiceProjects.delete(session, api, name))
+                    .plan(withStores);
+            if (!confirmation.given(session, deletion.plan())) {
+                return 1;
             }
-            new Databases(api, name).requireNone();
-            new ProjectBuckets(api, name).requireNone();
-            List<String> volumes = new ProjectVolumes(api, name)
-                    .all().stream()
-                            .filter(volume -> volume.isOwn() && !volume.isDeleted() && !volume.isGoing())
-                            .map(VolumeView::name)
-                            .toList();
-            if (!volumes.isEmpty()) {
-                throw new StateMeshException(
-                        VolumeErrors.IN_USE,
-                        "Project '" + name + "' still has volumes.",
-                        volumes,
-                        List.of("statemesh volumes delete " + volumes.getFirst() + " --project " + name));
-            }
-            int applications = api.list(ApiPaths.applications(name)).size();
-            if (!confirmation.given(session, "Delete project '" + name + "' with " + applications + " applications?")) {
-                return 0;
-            }
-            if (!SelfServiceProjects.delete(session, api, name)) {
-                api.delete(ApiPaths.project(name));
-                if (wait.wanted()) {
-                    new ProjectWait(api).gone(name, wait.timeout());
-                }
+            boolean canWatch = deletion.run(session.console());
+            if (canWatch && wait.wanted()) {
+                new ProjectWait(api).gone(name, wait.timeout());
             }
         }
         if (session.context().project().value().equals(name)) {

@@ -4,12 +4,10 @@ package net.statemesh.cli.projects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.Optional;
-import net.statemesh.api.access.ConsoleNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.access.ConsoleClient;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.SelfReviews;
 
 /** Creates and deletes projects through the console, for a user who lacks the permission to do so directly. */
@@ -33,19 +31,10 @@ record SelfServiceProjects(ConsoleClient console, String token) {
         }
     }
 
-    /**
-     * Deletes a self-service project through the console, which checks the owner. Returns false for other projects, and
-     * for a caller who has no token or may delete it directly.
-     */
-    static boolean delete(Session session, ApiClient api, String name) {
-        if (api.who().token() == null
-                || new SelfReviews(api).may("delete", "projects", "", name)
-                || !api.get(ApiPaths.project(name)).at("/metadata/labels").has(ConsoleNames.SELF_SERVICE_LABEL)) {
-            return false;
-        }
+    /** Deletes a self-service project through the console, which checks the owner. */
+    static void delete(Session session, ApiClient api, String name) {
         ConsoleClient.of(api, session.context().publicAuthority())
                 .call("DELETE", "/api/projects/" + name, api.who().token());
-        return true;
     }
 
     JsonNode create(String name) {

@@ -273,7 +273,8 @@ class EndToEndTest extends EndToEndFixture {
         Run asked = run("apps", "delete", "doomed");
         assertThat(asked.code()).isEqualTo(1);
         assertThat(asked.err())
-                .startsWith(
+                .contains(
+                        "stops    The replicas of 'doomed' stop",
                         "error SM-CLI-005: Delete 'doomed' (1 ready replica) in project 'default'? Confirmation is");
         assertThat(run("apps", "delete", "doom", "--yes").code())
                 .as("a part of a name destroys nothing")

@@ -3,8 +3,6 @@ package net.statemesh.console.deploy;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,20 +10,17 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.SelfReviews;
-import net.statemesh.cli.deploy.DeployOptions;
 import net.statemesh.cli.deploy.Deployer;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.Json;
 import net.statemesh.console.login.Caller;
 import net.statemesh.console.zone.ZoneAccess;
-import org.jspecify.annotations.Nullable;
 
 /** Plans and changes a project's applications. Each request has a client with only the caller's token. */
 public final class DeployRoutes {
     private static final Pattern PATH = Pattern.compile(
-            "/api/projects/(?<project>[a-z0-9-]{1,63})/(?:(?<verb>plan|deploy|rollback|templates|database-price|backup-key)|applications/(?<name>[a-z0-9-]{1,63}))");
-    private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(50);
+            "/api/projects/(?<project>[a-z0-9-]{1,63})/(?<verb>plan|deploy|templates|database-price|backup-key)");
     private static final int MAX_NOTES = 1_000;
 
     private final DeploySlots plans = new DeploySlots("plans", 4, 8);
@@ -47,15 +42,13 @@ public final class DeployRoutes {
         }
         String project = path.group("project");
         Consumer<ApiClient> work = switch (path.group("verb")) {
-            case null -> api -> delete(exchange, api, project, path.group("name"));
             case "plan" -> api -> plan(exchange, api, project);
             case "templates" -> api -> exchange.send(Lookups.templates(api));
             case "database-price" -> api -> exchange.send(Lookups.databasePrice(exchange.smallJson(), api, project));
             case "backup-key" -> _ -> exchange.send(Lookups.backupKey(exchange.smallJson()));
-            case "deploy" -> api -> deploy(exchange, api, project);
-            default -> api -> rollback(exchange, api, project);
+            default -> api -> deploy(exchange, api, project);
         };
-        boolean writes = path.group("verb") == null || path.group("verb").matches("deploy|rollback");
+        boolean writes = path.group("verb").equals("deploy");
         (writes ? changes : plans).run(caller.name(), () -> {
             try (ApiClient api = zone.as(caller.name(), caller.token())) {
                 requireDeveloper(api, caller, project);
@@ -64,12 +57,8 @@ public final class DeployRoutes {
         });
     }
 
-    private static String methodOf(@Nullable String verb) {
-        return switch (verb) {
-            case null -> "DELETE";
-            case "templates" -> "GET";
-            default -> "POST";
-        };
+    private static String methodOf(String verb) {
+        return verb.equals("templates") ? "GET" : "POST";
     }
 
     /**
@@ -110,21 +99,5 @@ public final class DeployRoutes {
         DeployBody.Order order = DeployBody.parse(exchange.json());
         ProgressStream.serve(
                 exchange, listener -> order.deploy(api, project, listener).document());
-    }
-
-    private static void rollback(Exchange exchange, ApiClient api, String project) {
-        RequestFields fields = new RequestFields(exchange.json(), "", List.of("name", "release"));
-        String name = fields.required("name");
-        Integer release = fields.number("release");
-        ProgressStream.serve(
-                exchange,
-                listener -> Deployer.inServer(api, project, listener)
-                        .rollback(name, release == null ? null : Long.valueOf(release), DeployOptions.DEFAULT)
-                        .document());
-    }
-
-    private static void delete(Exchange exchange, ApiClient api, String project, String name) {
-        Deployer.inServer(api, project, DeployListener.SILENT).delete(name, DELETE_TIMEOUT);
-        exchange.sendNoContent();
     }
 }

@@ -59,8 +59,7 @@ class DeployRoutesTest {
 
         owner.post(base + "/deploy", Map.of("name", "shop", "image", "nginx:2", "onlyNew", true))
                 .expect(409);
-        owner.post(base + "/rollback", Map.of("name", "unknown")).expect(404);
-        owner.delete(base + "/applications/shop").expect(204);
+        owner.perform(project, "delete-application", Map.of("name", "shop"));
         assertThat(objects()).isEmpty();
     }
 
@@ -74,7 +73,7 @@ class DeployRoutesTest {
                 .expect(200);
         assertThat(objects()).hasSize(2);
 
-        owner.delete(base + "/applications/shop").expect(204);
+        owner.perform(project, "delete-application", Map.of("name", "shop"));
 
         assertThat(objects()).isEmpty();
     }
@@ -115,7 +114,7 @@ class DeployRoutesTest {
                 .expect(201);
         cleaner.get("/api/k8s/api/v1/namespaces/" + project + "/secrets").expect(403);
 
-        cleaner.delete(base + "/applications/plain").expect(204);
+        cleaner.perform(project, "delete-application", Map.of("name", "plain"));
 
         assertThat(objects()).isEmpty();
     }
@@ -180,10 +179,9 @@ class DeployRoutesTest {
         owner.send("PUT", base + "/members/" + member, Map.of("role", "viewer")).expect(204);
 
         for (TestBrowser browser : List.of(viewer, console.signedIn(console.name("stranger")))) {
-            for (String verb : List.of("/plan", "/deploy", "/rollback")) {
+            for (String verb : List.of("/plan", "/deploy")) {
                 browser.post(base + verb, Map.of("name", "shop")).expect(403);
             }
-            browser.delete(base + "/applications/shop").expect(403);
         }
     }
 
@@ -295,7 +293,7 @@ class DeployRoutesTest {
                 owner.post(base + "/plan", request);
                 owner.post(base + "/deploy", request);
             }
-            owner.delete(base + "/applications/far").expect(204);
+            owner.perform(project, "delete-application", Map.of("name", "far"));
 
             listener.setSoTimeout(1);
             assertThatThrownBy(listener::accept).isInstanceOf(SocketTimeoutException.class);

@@ -46,7 +46,7 @@ class PrivateRegistryTest {
                 .map(secret -> secret.path("type").asText())
                 .containsExactly("kubernetes.io/dockerconfigjson");
 
-        owner.delete(base + "/applications/api").expect(204);
+        owner.perform(project, "delete-application", Map.of("name", "api"));
         assertThat(api.list(ApiPaths.secrets(project))).isEmpty();
     }
 }

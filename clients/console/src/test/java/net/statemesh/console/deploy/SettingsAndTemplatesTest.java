@@ -56,7 +56,7 @@ class SettingsAndTemplatesTest {
         assertThat(owner.post(base + "/plan", first).at("/applications/0/change"))
                 .isEqualTo("unchanged");
 
-        owner.delete(base + "/applications/first").expect(204);
+        owner.perform(project, "delete-application", Map.of("name", "first"));
         deploy(first);
         assertThat(secrets("first")).containsEntry("API_KEY", key);
         assertThat(owner.post(base + "/plan", Map.of("template", "ghost", "name", "first"))

@@ -278,7 +278,7 @@ class TemplateGuardTest {
 
     private void delete(String... applications) {
         for (String application : applications) {
-            owner.delete(base + "/applications/" + application).expect(204);
+            owner.perform(project, "delete-application", Map.of("name", application));
         }
     }
 

@@ -30,21 +30,6 @@ public record Databases(ApiClient api, String project) {
         return byName(name).orElseThrow(() -> unknown(name));
     }
 
-    /** Refuses the deletion of a project that has databases. */
-    public void requireNone() {
-        List<String> names = api.findPath(path()).stream()
-                .flatMap(list -> list.path("items").valueStream())
-                .map(database -> database.at("/metadata/name").asText())
-                .toList();
-        if (!names.isEmpty()) {
-            throw new StateMeshException(
-                    DatabaseErrors.IN_USE,
-                    "Project '" + project + "' still has databases.",
-                    names,
-                    List.of("statemesh databases delete " + names.getFirst() + " --backups --project " + project));
-        }
-    }
-
     public StateMeshException unknown(String name) {
         List<String> names = api.listIfAllowed(path()).stream()
                 .map(database -> database.at("/metadata/name").asText())

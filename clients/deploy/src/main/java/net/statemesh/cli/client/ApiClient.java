@@ -169,6 +169,11 @@ public final class ApiClient implements AutoCloseable {
         return call(path, request(path + "?propagationPolicy=Background").DELETE());
     }
 
+    /** Throws whatever {@link #delete} would throw, and changes nothing. */
+    public void checkDeletion(String path) {
+        call(path, request(path + "?dryRun=All").DELETE());
+    }
+
     /** Watches a collection from {@code resourceVersion}. The caller must close the watch. */
     public Watch watch(String path, String resourceVersion) {
         String separator = path.indexOf('?') < 0 ? "?" : "&";

@@ -33,6 +33,15 @@ public record Stack(String name, List<Workload> workloads, Set<String> declared,
 
     private static final int DIGEST_CHARS = 8;
 
+    /** The beginning of a file system's name that its shortening never changes. */
+    private static final int UNSHORTENED_CHARS = 16;
+
+    /** Whether the file system has a name that the shared volumes of this stack get. */
+    public static boolean namesFileSystem(String stack, String fileSystem) {
+        String prefix = Names.label(stack) + "-";
+        return fileSystem.startsWith(prefix.substring(0, Math.min(prefix.length(), UNSHORTENED_CHARS)));
+    }
+
     /**
      * Returns the stack with the built images, and with restart nonces for workloads that restart with their
      * dependencies.

@@ -23,21 +23,6 @@ import net.statemesh.machine.Json;
 
 /** The buckets of a project, through the API. */
 public record ProjectBuckets(ApiClient api, String project) {
-    /** Refuses the deletion of a project that has buckets. */
-    public void requireNone() {
-        List<String> names = api.find(path()).stream()
-                .flatMap(list -> list.path("items").valueStream())
-                .map(bucket -> new BucketView(bucket).name())
-                .toList();
-        if (!names.isEmpty()) {
-            throw new StateMeshException(
-                    BucketErrors.IN_USE,
-                    "Project '" + project + "' still has buckets.",
-                    names,
-                    List.of("statemesh buckets delete " + names.getFirst() + " --project " + project));
-        }
-    }
-
     public String path() {
         return "/apis/" + ApiGroup.API_VERSION + "/namespaces/" + ApiPaths.encode(project) + "/buckets";
     }

@@ -16,21 +16,20 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.dependents.BucketFolder;
-import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.dependents.Dependents;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemStatus;
+import net.statemesh.cli.application.DeployListener;
 import net.statemesh.cli.application.ProjectDependents;
+import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.text.Nearest;
-import net.statemesh.cli.application.DeployListener;
-import net.statemesh.cli.application.Projects;
 import net.statemesh.machine.Json;
 
-/** The file systems of a project, through the API. Deletions do not check for {@link #users}; callers must. */
+/** The file systems of a project, through the API. */
 public record ProjectFileSystems(ApiClient api, String project) {
     public String path() {
         return collection("filesystems");
@@ -175,11 +174,6 @@ public record ProjectFileSystems(ApiClient api, String project) {
                 .map(folder -> "http://" + ObjectServerNames.NAME + ":" + ObjectServerNames.PORT + "/" + folder.bucket()
                         + folder.folder())
                 .orElse(url);
-    }
-
-    /** Returns the workloads that name the file system, also stopped ones, and the unfinished pods that mount it. */
-    public List<String> users(String name) {
-        return dependents().ofFileSystem(name).stream().map(Dependent::toString).toList();
     }
 
     private String pods() {
