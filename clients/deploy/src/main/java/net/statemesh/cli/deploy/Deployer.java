@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,14 +14,12 @@ import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.ReleaseView;
 import net.statemesh.cli.application.Releases;
-import net.statemesh.cli.application.Rollout;
 import net.statemesh.cli.application.Sources;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.build.SourceBuilder;
 import net.statemesh.cli.build.zone.BuildSize;
 import net.statemesh.cli.build.zone.ZoneBuilder;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.url.FirstAnswer;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +86,15 @@ public final class Deployer {
      * @param to a release number, or null for the newest release that served, other than the current one
      */
     public DeployResult rollback(String name, @Nullable Long to, DeployOptions options) {
+        return rollback(name, to, new DeployMode(false, false, options.waits(), options.timeout(), Set.of()));
+    }
+
+    /** Validates a rollback, and changes nothing. */
+    public DeployResult planRollback(String name, long to) {
+        return rollback(name, to, new DeployMode(DeployOptions.DEFAULT, true));
+    }
+
+    private DeployResult rollback(String name, @Nullable Long to, DeployMode mode) {
         ApplicationView application = applications.find(name);
         ManagedApplications.rejectChange(application.object());
         ReleaseView target = Releases.of(applications, application).rollbackTarget(to);
@@ -98,23 +104,7 @@ public final class Deployer {
         if (!spec.equals(target.template().operatedAs(current))) {
             context.listener().progress("    the current guards, schedules and volumes stay");
         }
-        DeployMode mode = new DeployMode(false, false, options.waits(), options.timeout(), Set.of());
         return DeployResult.of(List.of(new Deployment(context, mode).fromSpec(application, spec)));
-    }
-
-    /**
-     * Deletes an application by its whole name or ID, and waits until it is gone. It calls {@link #deleteBelongings}
-     * even if that wait fails. The volumes keep their data.
-     */
-    public void delete(String name, Duration timeout) {
-        ApplicationView application = applications.findExactly(name);
-        ManagedApplications.rejectChange(application.object());
-        applications.api().delete(ApiPaths.application(applications.project(), application.name()));
-        try {
-            new Rollout(applications, context.listener()).awaitGone(application.name(), timeout);
-        } finally {
-            deleteBelongings(applications, application);
-        }
     }
 
     /**
