@@ -6,7 +6,8 @@ import { words } from "../../core/format";
 import { link, pathOf } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
-import { DeleteButton, FormButton } from "../../ui/actions";
+import { FormButton } from "../../ui/actions";
+import { DeletionButton } from "../../ui/deletion";
 import { Empty, Loaded } from "../../ui/feedback";
 import { Field } from "../../ui/fields";
 import { usePoll } from "../../ui/hooks";
@@ -86,13 +87,13 @@ export function Members({ scope }: { scope: Scope }) {
         <Card title="Delete the project">
           <div class="row">
             <p class="muted grow">This deletes all of its applications, virtual machines and data.</p>
-            <DeleteButton
+            <DeletionButton
+              project={scope.name}
               kind="project"
               name={scope.name}
-              work={() => request("DELETE", pathOf("projects", scope.name)).then(() => go(link()))}
-            >
-              <p>All applications, virtual machines, volumes, buckets and Secrets of the project are deleted with it.</p>
-            </DeleteButton>
+              options={{ stores: "Also delete its databases, file systems, buckets and volumes" }}
+              done={() => go(link())}
+            />
           </div>
         </Card>
       )}

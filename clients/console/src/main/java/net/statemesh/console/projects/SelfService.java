@@ -27,6 +27,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.client.TokenAccounts;
+import net.statemesh.cli.operation.deletion.ProjectDeletion;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Json;
 import net.statemesh.console.http.Permits;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * Creates and deletes projects for users, and lets members leave. This is the only place where the console changes a
  * project with its own permissions.
  */
-final class SelfService {
+public final class SelfService {
     private static final Pattern NAME = Pattern.compile("(?!kube(-|$)|statemesh(-|$))[a-z]([a-z0-9-]{0,38}[a-z0-9])?");
     private static final int SUFFIX_BYTES = 3;
 
@@ -58,7 +59,7 @@ final class SelfService {
     private final ZoneAccess zone;
     private final InstantSource clock;
 
-    SelfService(ZoneAccess zone, InstantSource clock) {
+    public SelfService(ZoneAccess zone, InstantSource clock) {
         this.zone = zone;
         this.clock = clock;
     }
@@ -114,20 +115,12 @@ final class SelfService {
         return awaitUsable(asCaller, name);
     }
 
-    void delete(Caller caller, ApiClient asCaller, String name) {
+    public void delete(Caller caller, ApiClient asCaller, String name) {
         if (caller.administrator()) {
             asCaller.delete(ApiPaths.project(name));
             return;
         }
-        JsonNode project = asCaller.get(ApiPaths.project(name));
-        if (!project.at("/metadata/labels").has(ConsoleNames.SELF_SERVICE_LABEL)
-                || !Members.isPrimaryOwner(caller.name(), project)) {
-            throw LoginErrors.error(
-                    ConsoleErrors.FORBIDDEN,
-                    "Only the primary owner of a self-service project can delete it.",
-                    "ask the zone administrator to run: statemesh projects delete " + name);
-        }
-        requireNotSuspended(project, "delete it");
+        ProjectDeletion.requireSelfService(asCaller.get(ApiPaths.project(name)), caller.name());
         Changes.complete(() -> {
             zone.own().delete(ApiPaths.project(name));
             audit(caller, SystemNames.NAMESPACE, "delete", "projects", name);
