@@ -3,7 +3,7 @@
 import { quantity } from "../core/format";
 import { Problem } from "../core/problem";
 import type { RecoveryWindow } from "../core/recovery";
-import { change, list, remove } from "./kube";
+import { change } from "./kube";
 import type { Application, Condition, Resource } from "./resources";
 
 export interface DatabaseSize {
@@ -81,22 +81,3 @@ export const usersOf = ({ metadata }: Database, applications: Application[]) =>
     .filter(({ spec }) => spec.containers.some(({ env }) => env?.some(({ secret }) => secret?.name === `database.${metadata.name}`)))
     .map((application) => application.metadata.name)
     .filter((name) => name !== serverOf(metadata.name));
-
-/** A restore needs its archive's passphrase until the new database has started. */
-export function requireNoRestoreFrom({ metadata }: Resource, databases: Database[]) {
-  const names = [metadata.name, metadata.labels?.[DATABASE_LABEL]];
-  const reader = databases.find(({ spec, status }) => !status?.server?.initialized && names.includes(spec.restore?.database ?? ""));
-  if (reader) throw new Problem(`Nothing was deleted, because ${reader.metadata.name} is being restored from this archive.`);
-}
-
-/** A deletion cannot be taken back, and would wait for the last user. */
-export async function deleteDatabase(database: Database, deleteBackups: boolean) {
-  const users = usersOf(database, await list<Application>(database.metadata.namespace, "applications"));
-  if (users.length > 0) {
-    throw new Problem(`Nothing was deleted, because the database is attached to ${users.join(", ")}.`, {
-      next: ["detach it under the application's Variables"],
-    });
-  }
-  await change("databases", database, { deleteBackups });
-  await remove("databases", database);
-}

@@ -51,6 +51,8 @@ const STEPS: [RegExp, string][] = [
   [/^statemesh apps deploy \S+ --image REF.*/, "enter an image or a repository"],
   [/^statemesh volumes delete \S+ --snapshot .*/, "delete a snapshot of the volume"],
   [/^statemesh (?:databases|volumes|vms) info \S+$/, ""],
+  [/^statemesh buckets delete \S+ --force$/, "choose to delete its objects too"],
+  [/^statemesh projects delete \S+ --stores$/, "choose to delete its stores too"],
   [/^statemesh apps list$/, "see Applications"],
   [/^statemesh (members|buckets|volumes|projects) list\b.*/, "see the list of $1"],
   [/^statemesh members remove USER$/, "remove a member first"],

@@ -3,9 +3,11 @@ import { DATABASE_LABEL } from "../../api/databases";
 import { kubePath } from "../../api/kube";
 import { type Claim, OBJECT_SERVER, type VirtualMachine, type Volume } from "../../api/resources";
 import { deleteUnused, isVolume, machineOf } from "../../api/volumes";
+import { growDisk, growVolume, isVolume, machineOf } from "../../api/volumes";
 import { bytes, quantity } from "../../core/format";
 import type { Scope } from "../../shell/scope";
 import { DeleteButton } from "../../ui/actions";
+import { DeletionButton } from "../../ui/deletion";
 import { Empty, Loaded } from "../../ui/feedback";
 import { NameField, SizeField } from "../../ui/fields";
 import { useWatch } from "../../ui/hooks";
@@ -47,9 +49,7 @@ function VolumeCard({ scope, claim, volume, machine }: { scope: Scope; claim: Cl
       >
         <SizeField label="New size" name="size" required hint={`${growth}, such as 20Gi. A volume never shrinks.`} />
       </OperationButton>
-      <DeleteButton kind="volume" name={name} work={() => deleteUnused(claim, volume)}>
-        <p>You can bring it back for 7 days.</p>
-      </DeleteButton>
+      <DeletionButton project={scope.name} kind="volume" name={name} options={{ purge: "Erase its data now" }} />
     </>
   );
   const database = claim.metadata.labels?.[DATABASE_LABEL];

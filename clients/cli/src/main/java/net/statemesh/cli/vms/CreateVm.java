@@ -18,6 +18,7 @@ import net.statemesh.api.vm.VmSpec;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.operation.restore.MachineCreation;
+import net.statemesh.cli.operation.deletion.MachineDeletion;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.store.KeptDisks;
 import net.statemesh.cli.store.ProjectVms;
@@ -211,7 +212,7 @@ final class CreateVm extends VmChange {
     }
 
     private void discard(ProjectVms machines, VmView machine) {
-        DeleteVm.remove(machines, machine, wait.timeout());
+        new MachineDeletion(machines).remove(machine, wait.timeout());
         machines.volumesOf(machine).stream()
                 // The master may be deleting it already.
                 .filter(volume -> !volume.claim().path("metadata").has("deletionTimestamp"))

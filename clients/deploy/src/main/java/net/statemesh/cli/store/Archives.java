@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.store;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import net.statemesh.api.database.DatabaseNames;
-import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.DatabaseErrors;
-import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
-import net.statemesh.machine.Json;
 
 /** The backup archives of a project, including those of deleted databases. Each has a Secret with its passphrase. */
 public record Archives(ProjectDatabases databases) {
@@ -70,29 +66,5 @@ public record Archives(ProjectDatabases databases) {
                 database.spec().backups().enabled()
                         ? "statemesh databases info " + name
                         : "statemesh databases update " + name + " --backups");
-    }
-
-    /** Erases the archive of a deleted database. Files in a customer's own bucket stay. */
-    public void delete(Archive archive) {
-        if (databases.all().stream()
-                .anyMatch(database -> !database.status().hasBeenReady()
-                        && List.of(archive.name(), archive.database())
-                                .contains(database.document()
-                                        .at("/spec/restore/database")
-                                        .asText()))) {
-            throw new StateMeshException(
-                    DatabaseErrors.IN_USE,
-                    "A database is being restored from '" + archive.name() + "'.",
-                    "statemesh databases list");
-        }
-        ApiClient api = databases.api();
-        String bucket = Dependent.Kind.BUCKET.path(databases.project()) + "/" + archive.name();
-        if (api.find(bucket).isPresent()) {
-            ObjectNode patch = Json.object();
-            patch.putObject("spec").put("deleteObjects", true);
-            api.mergePatch(bucket, patch);
-            api.delete(bucket);
-        }
-        api.delete(databases.secretPath(archive.name()));
     }
 }
