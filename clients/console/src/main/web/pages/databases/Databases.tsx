@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { DATABASE_LABEL, type Database, engineOf, requireNoRestoreFrom, sizeOf } from "../../api/databases";
-import { change, kubePath, list, remove } from "../../api/kube";
-import type { Bucket, Resource } from "../../api/resources";
+import { DATABASE_LABEL, type Database, engineOf, sizeOf } from "../../api/databases";
+import { kubePath } from "../../api/kube";
+import type { Resource } from "../../api/resources";
 import { bytes, quantity, words } from "../../core/format";
 import { link } from "../../core/route";
 import type { Scope } from "../../shell/scope";
 import { DeleteButton } from "../../ui/actions";
+import { FormButton } from "../../ui/actions";
+import { DeletionButton } from "../../ui/deletion";
 import { Empty, Loaded } from "../../ui/feedback";
 import { usePoll, useWatch } from "../../ui/hooks";
 import { Card, Page } from "../../ui/layout";
@@ -22,14 +24,6 @@ const POLL_MILLIS = 15_000;
 export function storageOf({ spec, status }: Database) {
   const total = bytes(status?.volumeBytes ?? quantity(sizeOf(spec).size));
   return status?.usedBytes ? `${bytes(status.usedBytes)} of ${total}` : total;
-}
-
-/** The bucket goes first, because its content is useless without the passphrase in the Secret. */
-async function deleteArchive(secret: Resource) {
-  requireNoRestoreFrom(secret, await list<Database>(secret.metadata.namespace, "databases"));
-  const bucket = (await list<Bucket>(secret.metadata.namespace, "buckets")).find(({ metadata }) => metadata.name === secret.metadata.name);
-  if (bucket) await change("buckets", bucket, { deleteObjects: true }).then(() => remove("buckets", bucket));
-  await remove("secrets", secret);
 }
 
 function KeptBackups({ scope, databases }: { scope: Scope; databases: Database[] }) {
@@ -48,9 +42,7 @@ function KeptBackups({ scope, databases }: { scope: Scope; databases: Database[]
   const actions = (secret: Resource) => (
     <>
       <RestoreDatabase scope={scope} source={secret.metadata.name} />
-      <DeleteButton kind="archive" name={secret.metadata.name} work={() => deleteArchive(secret)}>
-        <p>This erases its passphrase and its backups in the zone. Neither can be restored.</p>
-      </DeleteButton>
+      <DeletionButton project={scope.name} kind="archive" name={secret.metadata.name} />
     </>
   );
   return (

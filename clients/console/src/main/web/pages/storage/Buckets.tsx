@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { useEffect, useState } from "preact/hooks";
-import { change, create, kubePath, readSecret, remove } from "../../api/kube";
+import { create, kubePath, readSecret } from "../../api/kube";
 import type { Bucket } from "../../api/resources";
 import type { Fields } from "../../core/deploy";
 import { bytes, quantity } from "../../core/format";
-import { Problem } from "../../core/problem";
 import { link } from "../../core/route";
 import type { Scope } from "../../shell/scope";
-import { DeleteButton, DialogButton, FormButton } from "../../ui/actions";
+import { DialogButton, FormButton } from "../../ui/actions";
+import { DeletionButton } from "../../ui/deletion";
 import { Empty, Loaded, ProblemView } from "../../ui/feedback";
 import { Checkbox, NameField, SizeField } from "../../ui/fields";
 import { useAction, useWatch } from "../../ui/hooks";
@@ -28,12 +28,6 @@ function Credentials({ project, secret }: { project: string; secret: string }) {
     </Copyable>
   );
   return problem ? <ProblemView problem={problem} /> : <Facts items={entries.map(([key, text]) => [key, value(key, text)])} />;
-}
-
-async function deleteBucket(bucket: Bucket, { objects }: Fields) {
-  if (!objects && bucket.status?.empty === false) throw new Problem("Nothing was deleted, because the bucket is not empty.");
-  if (objects) await change("buckets", bucket, { deleteObjects: true });
-  await remove("buckets", bucket);
 }
 
 function Actions({ bucket }: { bucket: Bucket }) {
@@ -56,9 +50,7 @@ function Actions({ bucket }: { bucket: Bucket }) {
           )}
         </DialogButton>
       )}
-      <DeleteButton kind="bucket" name={name} work={(fields) => deleteBucket(bucket, fields)}>
-        <Checkbox name="objects" label="Also erase all of its objects. They cannot be restored." />
-      </DeleteButton>
+      <DeletionButton project={namespace} kind="bucket" name={name} options={{ objects: "Also delete all of its objects" }} />
     </>
   );
 }

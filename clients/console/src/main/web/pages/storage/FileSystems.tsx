@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-import { create, kubePath, remove } from "../../api/kube";
+import { create, kubePath } from "../../api/kube";
 import type { FileSystem } from "../../api/resources";
 import { bytes, quantity } from "../../core/format";
 import type { Scope } from "../../shell/scope";
-import { DeleteButton, FormButton } from "../../ui/actions";
+import { FormButton } from "../../ui/actions";
+import { DeletionButton } from "../../ui/deletion";
 import { Empty, Loaded } from "../../ui/feedback";
 import { NameField, SizeField } from "../../ui/fields";
 import { useWatch } from "../../ui/hooks";
@@ -28,12 +29,7 @@ export function FileSystems({ scope }: { scope: Scope }) {
     </FormButton>
   );
   const removal = (system: FileSystem) => (
-    <DeleteButton kind="file system" name={system.metadata.name} work={() => remove("filesystems", system)}>
-      <p>
-        Replicas that have it mounted lose access. Its volume, bucket and Secret are kept and charged. To erase them too, use{" "}
-        <code>statemesh files delete --purge</code> instead.
-      </p>
-    </DeleteButton>
+    <DeletionButton project={scope.name} kind="file system" name={system.metadata.name} options={{ purge: "Erase its data now" }} />
   );
   return (
     <Page title="File systems" about="Folders that many replicas can mount at the same time." actions={scope.canEdit && button}>
