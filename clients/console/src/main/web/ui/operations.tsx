@@ -44,7 +44,7 @@ interface OperationProps {
   typed?: string;
   /** The message after success. */
   confirmation: string;
-  /** Called after success, unless the user has closed the dialog. */
+  /** Called after success, unless the user has gone to another page. */
   done?: () => void;
   children?: ComponentChildren;
 }
@@ -79,11 +79,11 @@ export function OperationForm(props: OperationProps & { close: () => void }) {
     event.preventDefault();
     const digest = plan.data?.digest;
     if (!digest || busy) return;
-    if (!(await run(() => perform(digest)))) setAttempt(attempt + 1);
-    else if (form.current) {
-      close();
-      props.done?.();
-    }
+    const page = location.href;
+    if (!(await run(() => perform(digest)))) return setAttempt(attempt + 1);
+    // A deletion removes the dialog together with its object.
+    if (form.current) close();
+    if (location.href === page) props.done?.();
   }
 
   return (
