@@ -53,7 +53,7 @@ abstract class VolumeLife extends ZoneSubject<Zone> {
                 image(),
                 "--volume",
                 "notes-data:/data");
-        refused("uses the volume", "volumes", "delete", "notes-data", "--yes");
+        refused("is in use by application/notes", "volumes", "delete", "notes-data", "--yes");
         refused("can promise", "volumes", "resize", "notes-data", "4Ti");
 
         List<String> containers = Replicas.containers(zone, "notes");

@@ -113,7 +113,7 @@ class StorageRefusalsTest extends EndToEndFixture {
                 """.formatted(url)).create();
         Bucket before = bucket("shelf");
 
-        assertThat(refused("buckets delete shelf --force --yes --no-wait")).contains("holds the file system 'media'");
+        awaitRefusedDeletion("shelf", "filesystem/media");
         assertThat(refused("buckets keys shelf --rotate default --no-wait"))
                 .contains("The file system 'media' stores its data with the key 'default'");
         assertThat(runWithKeys("files rebuild drill --no-wait --bucket " + url).err())
@@ -136,7 +136,7 @@ class StorageRefusalsTest extends EndToEndFixture {
                                    spec: {containers: [{name: a, image: a, envFrom: [{secretRef: {name: bucket.charts.default}}]}]}}}}
                 """).create();
 
-        assertThat(refused("buckets delete charts --force --yes --no-wait")).contains("deployment/chart");
+        awaitRefusedDeletion("charts", "deployment/chart");
         assertThat(run("buckets", "info", "charts").out()).containsPattern("(?i)used by +deployment/chart");
     }
 
@@ -164,6 +164,12 @@ class StorageRefusalsTest extends EndToEndFixture {
         FileSystem created =
                 client.resources(FileSystem.class).withName("album").require();
         assertThat(created.getSpec().bucket().url()).isEqualTo("http://statemesh-objects:9000/albums/a");
+    }
+
+    /** Without {@code --yes}, the command deletes nothing while the master is still recording the user. */
+    private void awaitRefusedDeletion(String bucket, String user) {
+        await().untilAsserted(() -> assertThat(refused("buckets delete " + bucket + " --force"))
+                .contains("SM-POLICY-001: The bucket '" + bucket + "' is in use by " + user + "."));
     }
 
     private void createBucket(String name) {

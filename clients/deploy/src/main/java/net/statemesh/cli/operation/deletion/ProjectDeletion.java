@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ConsoleNames;
+import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
@@ -91,7 +92,7 @@ public record ProjectDeletion(ApiClient api, String project, Runnable selfServic
         OperationPlan.Builder plan = OperationPlan.asking("Delete project '" + project + "' with "
                         + Words.count(applications.size(), "application") + "?")
                 .changes("The project '" + project + "'" + (displayed.equals(project) ? "" : " (" + displayed + ")")
-                        + " is deleted with everything in it. It cannot be brought back.");
+                        + " is deleted with everything in it. Neither it nor its deleted stores can be brought back.");
         stores.forEach(some -> plan.changes("This includes the " + Sentences.named(some.noun(), some.names()) + "."));
         stops("This stops the ", "application", applications, plan);
         stops("This shuts down the ", "virtual machine", names(new ProjectVms(api, project).path()), plan);
@@ -119,6 +120,8 @@ public record ProjectDeletion(ApiClient api, String project, Runnable selfServic
                 .all().stream()
                         .filter(volume -> volume.isOwn() && !volume.isDeleted() && !volume.isGoing())
                         .map(VolumeView::name)
+                        // It belongs to the buckets, and also outlives them while deleted ones are kept.
+                        .filter(name -> !name.equals(ObjectServerNames.NAME))
                         .toList();
         return Stream.of(
                         new Stores(
