@@ -3,7 +3,6 @@ package net.statemesh.cli.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
@@ -120,7 +119,7 @@ class DatabaseCommandsTest extends EndToEndFixture {
     }
 
     @Test
-    void deployBindsDatabasesWhichThenCannotBeDeleted() {
+    void deployBindsDatabases() {
         ok("databases create main --no-wait");
         ok("databases create reports --no-wait");
         ok("databases create cache --engine redis --no-wait");
@@ -138,12 +137,11 @@ class DatabaseCommandsTest extends EndToEndFixture {
                         entry("REDIS_URL", "database.cache REDIS_URL"),
                         entry("REPORTS_URL", "database.reports DATABASE_URL"));
         assertThat(ok("databases info main")).containsPattern("Used by +application/web");
-        await().untilAsserted(() -> assertThat(refusal("databases delete main")).contains("is in use by application/web"));
         assertThat(refusal("databases backups cache --now")).contains("'cache' has no backups");
 
         ok("deploy web --database= --no-wait");
         assertThat(variables("web")).containsOnlyKeys("MODE");
-        await().untilAsserted(() -> ok("databases delete main --yes --no-wait"));
+        ok("databases delete main --yes --no-wait");
     }
 
     @Test

@@ -128,6 +128,7 @@ class StorageRefusalsTest extends EndToEndFixture {
     @Test
     void aDeploymentKeepsTheBucketWhoseSecretItReads() {
         createBucket("charts");
+        reportStatus("charts", "{\"bucketName\": \"charts\"}");
         client.resource("""
                 ---
                 {apiVersion: apps/v1, kind: Deployment, metadata: {name: chart},
