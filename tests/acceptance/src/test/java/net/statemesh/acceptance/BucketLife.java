@@ -100,7 +100,7 @@ abstract class BucketLife extends ZoneSubject<EmbeddedZone> {
                 .isEqualTo("a note photos\n");
         assertThat(zone.statemesh("buckets", "delete", "photos", "--force", "--yes")
                         .err())
-                .contains("SM-BUCKET-004", "diary");
+                .contains("SM-POLICY-001", "application/diary");
 
         ok("deploy", "diary", "--bucket", "");
         assertThat(in("busybox cat /data/note; echo \" $BUCKET_NAME\"")).isEqualTo("a note \n");

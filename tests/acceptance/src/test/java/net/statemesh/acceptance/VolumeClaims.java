@@ -104,7 +104,7 @@ abstract class VolumeClaims extends ZoneSubject<Zone> {
 
         assertThat(zone.statemesh("volumes", "delete", "held", "--purge", "--yes")
                         .err())
-                .contains("The pod 'holder' uses the volume");
+                .contains("is in use by pod/holder");
         assertThat(zone.kubectl("delete", "pvc", "held").err()).contains("is in use by pod/holder.");
         in("holder", "echo late >/data/word");
         kubectl("delete", "pod", "holder");

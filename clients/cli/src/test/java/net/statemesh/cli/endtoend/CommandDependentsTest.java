@@ -45,7 +45,7 @@ class CommandDependentsTest extends EndToEndFixture {
         ok(run(Map.of(), laptop, credentials, "login"));
         return Stream.of(
                 row("application deleted with volumes", "Deployment", "the volume stays", this::applicationDeleted),
-                row("volume deleted", "Deployment that the caller cannot see", "it is refused", this::hiddenUser),
+                row("volumes deleted too", "Deployment that the caller cannot see", "it is refused", this::hiddenUser),
                 row("manifest deployed", "file system", "it is refused", this::managedApplication),
                 row("member removed", "deploy token", "the zone ends it", this::memberRemoved),
                 row("project recreated", "member and deploy token", "neither returns", this::projectRecreated));
@@ -91,7 +91,9 @@ class CommandDependentsTest extends EndToEndFixture {
                 .inNamespace("default")
                 .create();
 
-        Run refused = bob("volumes delete shared --yes -p default");
+        ok(admin("deploy db --image db:1 --volume shared:/data --no-wait"));
+
+        Run refused = bob("apps delete db --volumes --yes -p default");
         assertThat(refused.code()).isEqualTo(NOT_AUTHORISED);
         assertThat(refused.err()).contains("deployments");
         ok(bob("volumes info shared -p default"));
