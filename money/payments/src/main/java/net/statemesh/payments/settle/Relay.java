@@ -79,8 +79,11 @@ final class Relay {
                                 .map(RelayedCall.Kind::toString)
                                 .collect(Collectors.joining(", "))
                         + " for this zone"));
-        if (request.kind() == RelayedCall.Kind.DEPOSIT && request.micros() < MIN_DEPOSIT_MICROS) {
-            throw refused("the deposit is below $0.01");
+        if (request.kind() == RelayedCall.Kind.DEPOSIT) {
+            payments.pot().requireSafeForDeposits();
+            if (request.micros() < MIN_DEPOSIT_MICROS) {
+                throw refused("the deposit is below $0.01");
+            }
         }
         if (request.kind() == RelayedCall.Kind.AUTO_CLAIM && earnedMicros(request.wallet()) == 0) {
             throw refused(request.wallet() + " has no settled earnings yet");

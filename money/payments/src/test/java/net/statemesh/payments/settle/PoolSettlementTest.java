@@ -200,6 +200,7 @@ class PoolSettlementTest {
         assertThat(zone.relay(payments.call("setLimit", SETTLER.address(), 1, 0, Bytes.EMPTY))
                         .json())
                 .contains("OutsideSignatureValidity");
+        assertThat(zone.relay(customer.deposit(1)).json()).contains("below $0.01");
         assertThat(zone.zone.service().handle("POST", "/move", "{}").json()).contains("no former pot");
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import net.statemesh.evm.crypto.SigningKey;
 import net.statemesh.evm.type.Bytes;
 import net.statemesh.evm.type.Word;
+import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.contract.DevPayments;
 import net.statemesh.payments.contract.PaymentsContract;
 import net.statemesh.payments.contract.Pot;
@@ -45,7 +46,7 @@ class SettlementTest {
     @BeforeEach
     void deposit() {
         owner.send(payments.token().contract().call("transfer", CUSTOMER.address(), DEPOSIT));
-        assertThat(relay(customer.deposit(DEPOSIT))).contains("transaction\":");
+        owner.send(customer.deposit(DEPOSIT));
         zone.step();
     }
 
@@ -154,7 +155,6 @@ class SettlementTest {
         assertThat(relay(payments.call("requestWithdrawal", SETTLER.address(), 1, 0, Bytes.EMPTY)))
                 .contains("SignatureExpired");
         assertThat(relay(customer.setAutoClaim(1))).contains("no settled earnings");
-        assertThat(relay(new SignedCalls(payments, OWNER).deposit(1))).contains("below $0.01");
         PaymentsContract other =
                 new PaymentsContract(owner.chain(), DevPayments.install(owner, "other", SETTLER.address()));
         assertThat(relay(new SignedCalls(other, OWNER).deposit(DEPOSIT))).contains("for this zone");
@@ -166,8 +166,15 @@ class SettlementTest {
     }
 
     @Test
+    void theRelayRefusesADepositIntoAFirstVersionPot() {
+        assertThat(relay(new SignedCalls(payments, OWNER).deposit(DEPOSIT)))
+                .contains(PaymentErrors.UNSAFE_CONTRACT.code());
+        assertThat(payments.account(OWNER.address()).depositedMicros()).isZero();
+    }
+
+    @Test
     void onlyAWalletsOwnRequestsUseItsQuota() {
-        for (int i = 1; i < RelayQuota.MAX_PER_WALLET_AND_HOUR; i++) {
+        for (int i = 0; i < RelayQuota.MAX_PER_WALLET_AND_HOUR; i++) {
             Call request = customer.requestWithdrawal(1);
             assertThat(relay(request)).contains("transaction\":");
             assertThat(relay(request)).contains("InvalidSignature");
