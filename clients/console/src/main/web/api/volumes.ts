@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-import { Problem } from "../core/problem";
 import type { Claim, VirtualMachine } from "./resources";
 
 /** Claims that several nodes may mount are file systems. */

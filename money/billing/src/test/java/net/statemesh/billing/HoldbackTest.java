@@ -69,8 +69,8 @@ class HoldbackTest {
         ledger.write(sql -> {
             sql.update("update ledger set pot_version = 2");
             Map.of("shop", "ada", "trial", "ada", "own", OPERATOR).forEach((name, wallet) -> {
-                new Projects(sql).register(List.of(new Projects.Identity(name, name, "", 0)));
-                new Projects(sql).link(name, wallet);
+                new Projects(sql).register(List.of(new Projects.Identity(name, name, "", 0)), Instant.EPOCH);
+                new Projects(sql).link(name, wallet, "", Instant.EPOCH);
             });
             Book book = new Book();
             FUNDS.forEach((wallet, micros) -> book.move(Kind.DEPOSITS.of(wallet), Kind.AVAILABLE.of(wallet), micros));

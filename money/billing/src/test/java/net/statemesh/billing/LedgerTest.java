@@ -24,8 +24,10 @@ import net.statemesh.billing.escrow.LeavesFolder;
 import net.statemesh.billing.ledger.Account;
 import net.statemesh.billing.ledger.Account.Kind;
 import net.statemesh.billing.ledger.BilledProject;
+import net.statemesh.billing.ledger.Book;
 import net.statemesh.billing.ledger.Credits;
 import net.statemesh.billing.ledger.FundingState;
+import net.statemesh.billing.ledger.Holds;
 import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.billing.ledger.LedgerLease;
 import net.statemesh.billing.ledger.Postings;
@@ -89,8 +91,8 @@ class LedgerTest {
         ledger = store.recreate(store.folder.resolve("absent"));
         escrow = new EscrowLedger(ledger, new LeavesFolder(store.folder), () -> NOW);
         ledger.write(sql -> {
-            new Projects(sql).register(List.of(new Projects.Identity("uid", "shop", "ada", 0)));
-            new Projects(sql).link("uid", CUSTOMER.toString());
+            new Projects(sql).register(List.of(new Projects.Identity("uid", "shop", "ada", 0)), Instant.EPOCH);
+            new Projects(sql).link("uid", CUSTOMER.toString(), "", Instant.EPOCH);
         });
         escrow.apply(List.of(new PaymentEvent.Deposited("first", CUSTOMER, 5000)), 1);
     }
@@ -302,8 +304,8 @@ class LedgerTest {
                 sql.update("alter table project drop self_service; delete from schema_version where version >= 3"));
         Ledger.SCHEMA.open(store.database, store.folder.resolve("absent"));
         ledger.write(sql -> {
-            new Projects(sql).link("uid", "");
-            new Projects(sql).register(List.of(new Projects.Identity("own", "blog", "eve", 1, true)));
+            new Projects(sql).link("uid", "", "", NOW);
+            new Projects(sql).register(List.of(new Projects.Identity("own", "blog", "eve", 1, true)), NOW);
         });
         ZoneWallet sponsor = new ZoneWallet("zone", true);
 
@@ -312,6 +314,86 @@ class LedgerTest {
         assertThat(projects)
                 .extracting(BilledProject::state)
                 .containsExactly(FundingState.FUNDED, FundingState.OUT_OF_FUNDS);
+    }
+
+    /** The next wallet's address sorts before and after the customer's. The restore stands for a crash before the close. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "f"})
+    void eachWalletPaysForTheTimeOfItsLink(String digit) {
+        Address next = Address.ofHex("0x" + digit.repeat(40));
+        holdTwoHours();
+        link(next, HOUR * 4 / 5);
+        holdTwoHours();
+        use(0);
+        use(1);
+        Path dump = store.folder.resolve("changed-" + digit);
+        Ledger.SCHEMA.dump(store.database, dump);
+        ledger = store.recreate(dump);
+
+        close(0);
+        assertThat(spent(CUSTOMER, next)).containsExactly(800L, 200L);
+        assertThat(balance(Kind.AVAILABLE.of(CUSTOMER.toString()))).isEqualTo(4200);
+        close(1);
+        assertThat(spent(CUSTOMER, next)).containsExactly(800L, 1200L);
+    }
+
+    @Test
+    void theFormerWalletKeepsItsHoldUntilItsTimeIsCharged() {
+        Address next = TestLedger.SETTLER.address();
+        holdTwoHours();
+        link(next, HOUR + HOUR / 2);
+        use(0);
+        use(1);
+
+        close(0);
+        assertThat(balance(Kind.HELD.of(CUSTOMER.toString(), "uid"))).isEqualTo(1000);
+        close(1);
+        assertThat(spent(CUSTOMER, next)).containsExactly(1500L, 500L);
+        assertThat(balance(Kind.HELD.of(CUSTOMER.toString(), "uid"))).isZero();
+    }
+
+    @Test
+    void lateRecordsAreChargedToTheWalletOfTheirTime() {
+        Address next = TestLedger.SETTLER.address();
+        List<Evidence> usage = TestLedger.usage(0, List.of("shop"));
+        StoredEvidence evidence = new StoredEvidence(ledger);
+        evidence.add(usage.getFirst());
+        evidence.add(Evidence.signed(TestLedger.NODE, 9, List.of(new Claim("shop", START, START + 360, 0, 0, 0))));
+        link(next, HOUR / 2);
+        close(0);
+        evidence.add(usage.getLast());
+        close(1);
+
+        assertThat(spent(CUSTOMER, next)).containsExactly(500L, 500L);
+    }
+
+    @Test
+    void theWalletOfAFormerOwnerPaysNoMoreThanItsHold() {
+        holdTwoHours();
+        IntStream.range(0, 3).forEach(this::use);
+        ledger.write(sql -> new Projects(sql)
+                .synchronize(
+                        List.of(new Projects.Identity("uid", "shop", "eve", 0)),
+                        Instant.ofEpochSecond(START + 3 * HOUR)));
+        IntStream.range(0, 3).forEach(this::close);
+
+        assertThat(spent(CUSTOMER)).containsExactly(2000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void ledgerOfVersion6KeepsItsLinksAndRecordsTheirEnd(boolean fromDump) {
+        Address next = TestLedger.SETTLER.address();
+        downgradeToVersion6();
+        Path dump = store.folder.resolve("version-6-" + fromDump);
+        Ledger.SCHEMA.dump(store.database, dump);
+
+        ledger = fromDump ? store.recreate(dump) : Ledger.open(store.database, TestLedger.ZONE, dump, NOW);
+        link(next, HOUR / 4);
+        use(0);
+        close(0);
+
+        assertThat(spent(CUSTOMER, next)).containsExactly(250L, 750L);
     }
 
     @Test
@@ -442,7 +524,12 @@ class LedgerTest {
                 .hasMessageContaining("cannot create tables");
     }
 
+    private void downgradeToVersion6() {
+        ledger.write(sql -> sql.update("drop table former_link; delete from schema_version where version >= 7"));
+    }
+
     private void downgradeToVersion4() {
+        downgradeToVersion6();
         ledger.write(sql -> sql.update("""
                 drop table pot_wallet, former_total, held_earning, move, node_holdback, deduction;
                 alter table ledger drop pot_version, drop pot_generation, drop recovered_at, drop former_escrow, drop former_block, drop hold_back_seconds;
@@ -460,6 +547,28 @@ class LedgerTest {
                 drop index project_name_idx;
                 delete from schema_version where version >= 4
                 """));
+    }
+
+    private void link(Address wallet, long secondsAfterStart) {
+        escrow.apply(List.of(new PaymentEvent.Deposited("next", wallet, 5000)), 2);
+        ledger.write(sql ->
+                new Projects(sql).link("uid", wallet.toString(), "", Instant.ofEpochSecond(START + secondsAfterStart)));
+    }
+
+    private void holdTwoHours() {
+        ledger.write(sql -> {
+            BilledProject project = new Projects(sql).find("uid", NOW).orElseThrow();
+            Book book = new Postings(sql).all();
+            new Holds(book, ZONE).raise(project, 2000);
+            new Postings(sql).post("hold/" + project.wallet(), "a hold", book);
+        });
+    }
+
+    private List<Long> spent(Address... wallets) {
+        Map<String, Long> spent = ledger.read(sql -> new Postings(sql).all().spent());
+        return Stream.of(wallets)
+                .map(wallet -> spent.getOrDefault(wallet.toString(), 0L))
+                .toList();
     }
 
     private void limit(long micros, long time) {

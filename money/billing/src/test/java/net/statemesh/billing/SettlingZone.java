@@ -78,8 +78,8 @@ final class SettlingZone implements AutoCloseable {
         payments = new PaymentsContract(owner.chain(), pot.successor());
         ledger = store.recreate(folder.resolve("absent"));
         ledger.write(sql -> {
-            new Projects(sql).register(PROJECTS);
-            new Projects(sql).link("shop", CUSTOMER.address().toString());
+            new Projects(sql).register(PROJECTS, Instant.EPOCH);
+            new Projects(sql).link("shop", CUSTOMER.address().toString(), "", Instant.EPOCH);
         });
         accounting = start(pot, TestLedger.SETTLER);
         await().until(() -> accounting.settlement().isPresent());

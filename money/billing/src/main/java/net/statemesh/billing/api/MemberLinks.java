@@ -15,6 +15,7 @@ import net.statemesh.billing.ledger.Projects;
 public final class MemberLinks {
     private final Ledger ledger;
     private final ZoneView zone;
+    private final InstantSource clock;
     private final BillingAudit audit;
     private final Caller billing;
     private boolean knowsEarlierLinks;
@@ -22,6 +23,7 @@ public final class MemberLinks {
     public MemberLinks(KubernetesClient client, Ledger ledger, ZoneView zone, InstantSource clock) {
         this.ledger = ledger;
         this.zone = zone;
+        this.clock = clock;
         this.audit = new BillingAudit(client, clock);
         this.billing = new Caller(client, "billing", List.of());
     }
@@ -29,7 +31,7 @@ public final class MemberLinks {
     public void reconcile() {
         for (Projects.MemberLink link : ledger.read(sql -> new Projects(sql).memberLinks())) {
             if (!zone.hasMember(link.project(), link.member())
-                    && ledger.change(sql -> new Projects(sql).endLink(link.uid(), link.links()))) {
+                    && ledger.change(sql -> new Projects(sql).endLink(link.uid(), link.links(), clock.instant()))) {
                 audit.record(billing, link.project(), "wallet", "none, because " + link.member() + " has left");
             }
         }

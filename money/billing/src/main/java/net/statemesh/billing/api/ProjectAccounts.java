@@ -24,6 +24,7 @@ import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Book;
 import net.statemesh.billing.ledger.Credits;
 import net.statemesh.billing.ledger.Deductions;
+import net.statemesh.billing.ledger.FormerLinks;
 import net.statemesh.billing.ledger.FormerTotals;
 import net.statemesh.billing.ledger.HeldEarnings;
 import net.statemesh.billing.ledger.Holds;
@@ -190,12 +191,13 @@ public record ProjectAccounts(
             Projects projects = new Projects(sql);
             boolean isPrimaryOwner =
                     UserNames.canonical(projects.owner(project.uid())).equals(user);
-            projects.link(project.uid(), wallet, isMember && !isPrimaryOwner ? user : "");
+            new FormerLinks(sql).requireFewChanges(project.uid(), clock.instant());
+            projects.link(project.uid(), wallet, isMember && !isPrimaryOwner ? user : "", clock.instant());
         });
     }
 
     JsonNode unlink(BilledProject project) {
-        return change(project, sql -> new Projects(sql).link(project.uid(), ""));
+        return change(project, sql -> new Projects(sql).link(project.uid(), "", "", clock.instant()));
     }
 
     JsonNode limit(BilledProject project, String amount) {

@@ -72,7 +72,7 @@ record ProjectLookup(Ledger ledger, ZoneView zone, InstantSource clock) {
 
     private BilledProject registered(Projects.Identity identity) {
         if (!ledger.read(sql -> new Projects(sql).knows(identity))) {
-            ledger.write(sql -> new Projects(sql).register(List.of(identity)));
+            ledger.write(sql -> new Projects(sql).register(List.of(identity), clock.instant()));
         }
         return ledger.read(sql -> new Projects(sql).find(identity.uid(), clock.instant()))
                 .orElseThrow();

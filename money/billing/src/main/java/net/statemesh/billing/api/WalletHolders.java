@@ -73,7 +73,10 @@ record WalletHolders(ProjectAccounts accounts) {
                                         signature))
                         .findFirst()
                         .orElseThrow(() -> notLinked(wallet, name));
-        if (!accounts.ledger().change(sql -> new Projects(sql).endLink(project.uid(), project.links()))) {
+        if (!accounts.ledger()
+                .change(sql -> new Projects(sql)
+                        .endLink(
+                                project.uid(), project.links(), accounts.clock().instant()))) {
             throw notLinked(wallet, name);
         }
         return Json.object().put("project", name).put("unlinked", wallet);

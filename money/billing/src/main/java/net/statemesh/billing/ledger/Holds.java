@@ -2,6 +2,7 @@
 package net.statemesh.billing.ledger;
 
 import java.time.Duration;
+import java.util.List;
 import net.statemesh.billing.ledger.Account.Kind;
 
 /**
@@ -33,15 +34,22 @@ public record Holds(Book book, ZoneWallet zone) {
         book.moveUpTo(Kind.AVAILABLE.of(zone.payerOf(project)), hold(project), micros - reserved(project));
     }
 
-    /** After a period was charged, returns what is no longer needed to the wallets, and holds the next period. */
-    public void renew(BilledProject project, long closedUntil, int periodSeconds) {
+    /**
+     * After a period was charged, returns what is no longer needed to the wallets, and holds the next period.
+     *
+     * @param uncharged the project's links that ended after {@code closedUntil}, whose holds stay
+     */
+    public void renew(BilledProject project, long closedUntil, int periodSeconds, List<FormerLinks.Link> uncharged) {
         boolean isGone = project.deleted() != 0 && project.deleted() <= closedUntil;
         if (isGone) {
             book.accounts(Kind.CREDIT, project.uid()).forEach(credit -> release(credit, Long.MAX_VALUE));
         }
         long required = isGone ? 0 : requiredMicros(project.hourlyMicros(), periodSeconds);
         for (Account hold : book.accounts(Kind.HELD, project.uid())) {
-            release(hold, hold.equals(hold(project)) ? reserved(project) - required : Long.MAX_VALUE);
+            if (uncharged.stream()
+                    .noneMatch(link -> zone.payerOf(project, link.wallet()).equals(hold.wallet()))) {
+                release(hold, hold.equals(hold(project)) ? reserved(project) - required : Long.MAX_VALUE);
+            }
         }
         raise(project, required);
     }

@@ -31,7 +31,8 @@ public final class Ledger {
                     script("3.sql"),
                     script("4.sql"),
                     script("5.sql"),
-                    script("6.sql")),
+                    script("6.sql"),
+                    script("7.sql")),
             List.of(
                     "ledger",
                     "posting",
@@ -51,7 +52,8 @@ public final class Ledger {
                     "held_earning",
                     "move",
                     "node_holdback",
-                    "deduction"));
+                    "deduction",
+                    "former_link"));
 
     private final Database database;
     private final Optional<LedgerLease> lease;

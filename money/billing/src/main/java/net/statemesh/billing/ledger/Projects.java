@@ -94,7 +94,8 @@ public record Projects(Sql sql) {
      * Adds projects. One with a new owner loses the wallet and the webhook of the previous owner. A self-service
      * project begins paused, because no project can become paused while the chain is down.
      */
-    public void register(List<Identity> projects) {
+    public void register(List<Identity> projects, Instant now) {
+        new FormerLinks(sql).endWithOwners(projects, now);
         Object selfService =
                 Sql.texts(projects.stream().filter(Identity::selfService).toList(), Identity::uid);
         sql.update(
@@ -118,7 +119,7 @@ public record Projects(Sql sql) {
 
     /** Registers these projects, and marks all others as deleted. */
     public void synchronize(List<Identity> existing, Instant now) {
-        register(existing);
+        register(existing, now);
         Object uids = Sql.texts(existing, Identity::uid);
         sql.update("update project set deleted = 0 where deleted <> 0 and uid in (select unnest(?))", uids);
         sql.update(
@@ -127,12 +128,9 @@ public record Projects(Sql sql) {
                 uids);
     }
 
-    public void link(String uid, String wallet) {
-        link(uid, wallet, "");
-    }
-
     /** Links a wallet until the member leaves the project. With an empty member, the link does not depend on anyone. */
-    public void link(String uid, String wallet, String member) {
+    public void link(String uid, String wallet, String member, Instant now) {
+        new FormerLinks(sql).end(uid, wallet, now);
         sql.update(
                 "update project set wallet = ?, linked_by = ?, links = links + 1 where uid = ?", wallet, member, uid);
     }
@@ -144,12 +142,12 @@ public record Projects(Sql sql) {
     }
 
     /** Returns false if the link has been replaced or ended since it was read. */
-    public boolean endLink(String uid, long links) {
-        return sql.update(
-                        "update project set wallet = '', linked_by = '', links = links + 1 where uid = ? and links = ?",
-                        uid,
-                        links)
-                > 0;
+    public boolean endLink(String uid, long links, Instant now) {
+        boolean isCurrent = sql.number("select count(*) from project where uid = ? and links = ?", uid, links) > 0;
+        if (isCurrent) {
+            link(uid, "", "", now);
+        }
+        return isCurrent;
     }
 
     /** Makes a link end with a membership, unless it has been replaced or ended since it was read. */

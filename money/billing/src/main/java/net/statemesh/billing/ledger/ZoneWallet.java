@@ -9,10 +9,19 @@ package net.statemesh.billing.ledger;
 public record ZoneWallet(String address, boolean sponsorsProjects) {
     /** Returns the wallet that pays for a project, or the empty string, whose accounts never have money. */
     public String payerOf(BilledProject project) {
-        return sponsors(project) ? address : project.wallet();
+        return payerOf(project, project.wallet());
+    }
+
+    /** Returns the payer for a time in which the project had this linked wallet, or none. */
+    public String payerOf(BilledProject project, String linked) {
+        return sponsors(project, linked) ? address : linked;
     }
 
     public boolean sponsors(BilledProject project) {
-        return sponsorsProjects && !project.selfService() && project.wallet().isEmpty();
+        return sponsors(project, project.wallet());
+    }
+
+    private boolean sponsors(BilledProject project, String linked) {
+        return sponsorsProjects && !project.selfService() && linked.isEmpty();
     }
 }

@@ -49,10 +49,12 @@ final class Allocation {
      *
      * @param unpaidMicros what the project has not paid of its earlier charges for this period, which is not
      *     refunded
+     * @param former who pays for the time before the project's present wallet
      */
-    void charge(BilledProject project, long limitMicros, long unpaidMicros, List<ChargeLine> lines) {
+    void charge(
+            BilledProject project, long limitMicros, long unpaidMicros, List<ChargeLine> lines, FormerPayers former) {
         long due = lines.stream().mapToLong(ChargeLine::chargeMicros).reduce(0, Math::addExact);
-        long money = collect(project, Math.min(due, limitMicros - project.monthMicros()));
+        long money = collect(project, Math.min(due, limitMicros - project.monthMicros()), former);
         long claims = lines.stream()
                 .mapToLong(line -> Math.max(0, line.chargeMicros()))
                 .sum();
@@ -77,25 +79,46 @@ final class Allocation {
         return new Result(charges, payments);
     }
 
-    private long collect(BilledProject project, long due) {
+    /** The holds of former wallets also pay for the grace period of a project whose present wallet is empty. */
+    private long collect(BilledProject project, long due, FormerPayers former) {
         List<Account> sources = new ArrayList<>(book.accounts(Kind.CREDIT, project.uid()));
-        sources.addAll(book.accounts(Kind.HELD, project.uid()));
-        sources.add(Kind.AVAILABLE.of(zone.payerOf(project)));
-        sources.add(Kind.WITHDRAWING.of(zone.payerOf(project)));
-        long collected = 0;
-        for (Account source : sources) {
-            long micros = allowances.take(source.wallet(), Math.clamp(due - collected, 0, book.balance(source)));
-            book.move(source, Account.CLEARING, micros);
-            if (micros > 0) {
-                payments.add(new Payment(project.uid(), source, micros));
-                collected += micros;
-            }
+        long collected = take(project, sources, due);
+        for (FormerPayers.Debt debt : former.debts(collected)) {
+            List<Account> funds = debt.isHeldOnly()
+                    ? List.of(Kind.HELD.of(debt.wallet(), project.uid()))
+                    : fundsOf(debt.wallet(), project);
+            collected += take(project, funds, Math.min(debt.micros(), due - collected));
+            sources.addAll(funds);
         }
+        List<Account> present = fundsOf(zone.payerOf(project), project);
+        List<Account> holds = book.accounts(Kind.HELD, project.uid());
+        collected += take(project, present, due - collected);
+        collected += take(project, holds, due - collected);
+        sources.addAll(holds);
+        sources.addAll(present);
         long unpaid = due - collected;
         sources.reversed().stream()
                 .filter(source -> unpaid > 0 && book.balance(source) > 0)
                 .findFirst()
                 .ifPresent(source -> allowances.refuse(project.uid(), source.wallet(), unpaid));
         return collected;
+    }
+
+    private static List<Account> fundsOf(String wallet, BilledProject project) {
+        return List.of(Kind.HELD.of(wallet, project.uid()), Kind.AVAILABLE.of(wallet), Kind.WITHDRAWING.of(wallet));
+    }
+
+    /** Takes as much of an amount as the sources and their allowances cover, and returns that. */
+    private long take(BilledProject project, List<Account> sources, long wanted) {
+        long taken = 0;
+        for (Account source : sources) {
+            long micros = allowances.take(source.wallet(), Math.clamp(wanted - taken, 0, book.balance(source)));
+            book.move(source, Account.CLEARING, micros);
+            if (micros > 0) {
+                payments.add(new Payment(project.uid(), source, micros));
+                taken += micros;
+            }
+        }
+        return taken;
     }
 }

@@ -77,7 +77,7 @@ record Charges(Sql sql, BillingPeriod period) {
     /** Stands in for a project that was created and deleted while billing was down. */
     private BilledProject unknown(String name) {
         Projects projects = new Projects(sql);
-        projects.register(List.of(new Projects.Identity("unknown/" + name, name, "", 0)));
+        projects.register(List.of(new Projects.Identity("unknown/" + name, name, "", 0)), Instant.EPOCH);
         return projects.find("unknown/" + name, Instant.EPOCH).orElseThrow();
     }
 

@@ -14,6 +14,7 @@ import net.statemesh.api.price.PriceList;
 import net.statemesh.billing.ledger.Account.Kind;
 import net.statemesh.billing.ledger.BilledProject;
 import net.statemesh.billing.ledger.Book;
+import net.statemesh.billing.ledger.FormerLinks;
 import net.statemesh.billing.ledger.FormerTotals;
 import net.statemesh.billing.ledger.Holds;
 import net.statemesh.billing.ledger.Ledger;
@@ -78,9 +79,11 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
             }
             shares.ifPresent(each -> each.finish(end, terms.periodSeconds(), holdbacks));
             Holds holds = new Holds(book, zone);
+            Map<String, List<FormerLinks.Link>> uncharged = new FormerLinks(sql).after(end);
             new Projects(sql)
                     .all(Instant.ofEpochSecond(end))
-                    .forEach(project -> holds.renew(project, end, terms.periodSeconds()));
+                    .forEach(project -> holds.renew(
+                            project, end, terms.periodSeconds(), uncharged.getOrDefault(project.uid(), List.of())));
             grantWithdrawals(sql, book, end);
             postings.post("period/" + position.closedUntil(), "the period until " + Instant.ofEpochSecond(end), book);
             sql.update(
@@ -88,6 +91,7 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
                     end,
                     end - ADJUSTABLE.toSeconds());
             sql.update("delete from evidence where ends < ?", end - StoredEvidence.RETENTION.toSeconds());
+            new FormerLinks(sql).forgetBefore(end - StoredEvidence.RETENTION.toSeconds());
             return true;
         });
     }
@@ -137,11 +141,13 @@ public record PeriodClose(Ledger ledger, ZoneWallet zone, Function<Set<String>, 
         Allocation allocation = new Allocation(book, zone, payees, allowances);
         Map<String, Long> limits = new Projects(sql).limitsInForce();
         Map<String, Long> unpaid = charges.unpaid();
+        Map<String, FormerPayers> former = new PayerChanges(sql, zone, period).of(outstanding.keySet());
         outstanding.forEach((project, lines) -> allocation.charge(
                 project,
                 limits.getOrDefault(project.uid(), Long.MAX_VALUE),
                 unpaid.getOrDefault(project.uid(), 0L),
-                lines));
+                lines,
+                former.getOrDefault(project.uid(), FormerPayers.NONE)));
         Allocation.Result result = allocation.finish();
         charges.store(result, booked);
         holdbacks.add(period, result, payees);

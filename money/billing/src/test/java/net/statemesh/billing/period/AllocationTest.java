@@ -4,6 +4,7 @@ package net.statemesh.billing.period;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -16,6 +17,8 @@ import net.statemesh.billing.ledger.Holds;
 import net.statemesh.billing.ledger.ZoneWallet;
 import net.statemesh.metering.rating.ChargeLine;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AllocationTest {
     private static final ZoneWallet ZONE = new ZoneWallet("zone", false);
@@ -37,7 +40,7 @@ class AllocationTest {
 
     private static Allocation.Result charge(Book book, String wallet, List<ChargeLine> lines) {
         Allocation allocation = new Allocation(book, ZONE, key -> key, Allowances.unlimited());
-        allocation.charge(project(wallet), Long.MAX_VALUE, 0, lines);
+        allocation.charge(project(wallet), Long.MAX_VALUE, 0, lines, FormerPayers.NONE);
         return allocation.finish();
     }
 
@@ -89,7 +92,7 @@ class AllocationTest {
         Allowances allowances = new Allowances(_ -> 250);
         Allocation allocation = new Allocation(book, ZONE, key -> key, allowances);
 
-        allocation.charge(project("ada"), Long.MAX_VALUE, 0, List.of(line("a", 400)));
+        allocation.charge(project("ada"), Long.MAX_VALUE, 0, List.of(line("a", 400)), FormerPayers.NONE);
         allocation.finish();
 
         assertThat(book.sum(Kind.EARNED, "")).isEqualTo(250);
@@ -104,9 +107,33 @@ class AllocationTest {
         Book book = funded("ada", 1000);
         new Holds(book, ZONE).raise(project("ada"), 200);
         charge(book, "", List.of(line("a", 100)));
-        new Holds(book, ZONE).renew(project(""), 3600, 3600);
+        new Holds(book, ZONE).renew(project(""), 3600, 3600, List.of());
 
         assertThat(book.balance(Kind.AVAILABLE.of("ada"))).isEqualTo(900);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // credit, the former wallet's funds, whether it pays only from its hold of 100, and what each wallet pays
+        "0, 1000, false, 700, 300",
+        "250, 1000, false, 450, 300",
+        "800, 1000, false, 0, 200",
+        "0, 500, false, 500, 500",
+        "0, 1000, true, 100, 900"
+    })
+    void theFormerWalletPaysForItsTime(long credit, long funds, boolean isHeldOnly, long byFormer, long byPresent) {
+        Book book = funded("ada", funds);
+        book.move(Kind.DEPOSITS.of("eve"), Kind.HELD.of("eve", "uid"), 2000);
+        book.move(Kind.DEPOSITS.of("zone"), Kind.CREDIT.of("zone", "uid"), credit);
+        book.move(Kind.AVAILABLE.of("ada"), Kind.HELD.of("ada", "uid"), 100);
+        FormerPayers former = new FormerPayers(List.of(new FormerPayers.Term("ada", isHeldOnly, 700)), 0, Map.of());
+
+        Allocation allocation = new Allocation(book, ZONE, key -> key, Allowances.unlimited());
+        allocation.charge(project("eve"), Long.MAX_VALUE, 0, List.of(line("a", 1000)), former);
+        allocation.finish();
+
+        assertThat(book.spent()).containsEntry("ada", byFormer).containsEntry("eve", byPresent);
+        assertThat(book.sum(Kind.EARNED, "")).isEqualTo(1000);
     }
 
     @Test

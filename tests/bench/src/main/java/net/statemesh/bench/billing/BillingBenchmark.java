@@ -104,9 +104,11 @@ public final class BillingBenchmark implements Benchmark {
         wallets.forEach(wallet -> book.move(Kind.DEPOSITS.of(wallet), Kind.AVAILABLE.of(wallet), 1_000_000));
         ledger.write(sql -> {
             new Projects(sql)
-                    .register(wallets.stream()
-                            .map(wallet -> new Projects.Identity(wallet, wallet, "", 0))
-                            .toList());
+                    .register(
+                            wallets.stream()
+                                    .map(wallet -> new Projects.Identity(wallet, wallet, "", 0))
+                                    .toList(),
+                            Instant.EPOCH);
             sql.update("update project set wallet = uid, hourly = 10000");
             new Postings(sql).post("deposits", "deposits", book);
         });
