@@ -17,11 +17,20 @@ const hashes: Hashes = {
     crypto.subtle.sign("HMAC", await crypto.subtle.importKey("raw", key, { name: "HMAC", hash: "SHA-256" }, false, ["sign"]), utf8(text)),
 };
 
-export const writingKey = ({ status }: Bucket) => status?.keys?.find(({ permission }) => permission !== "ReadOnly");
+const MANAGED_LABELS = ["statemesh.net/database-archive", "statemesh.net/file-system"];
+
+/** Whether a database or a file system keeps its data in the bucket. The zone lets only that service's key write to it. */
+export const isManaged = ({ metadata }: Bucket) => MANAGED_LABELS.some((label) => metadata.labels?.[label] !== undefined);
+
+/** The keys that are not reserved for a service. */
+export const ownKeys = (bucket: Bucket) =>
+  (bucket.status?.keys ?? []).filter(({ permission }) => permission === "ReadOnly" || !isManaged(bucket));
+
+export const writingKey = (bucket: Bucket) => ownKeys(bucket).find(({ permission }) => permission !== "ReadOnly");
 
 /** The address comes from the status, because members can edit the Secret. It is read each time, because keys rotate. */
 async function accessTo(bucket: Bucket): Promise<BucketAccess> {
-  const key = writingKey(bucket) ?? bucket.status?.keys?.[0];
+  const key = writingKey(bucket) ?? ownKeys(bucket)[0];
   if (!key || !bucket.status?.url) throw new Problem("The bucket has no access key.");
   const {
     AWS_ACCESS_KEY_ID = "",

@@ -26,6 +26,12 @@ export function suggestName(source: string): string {
 
 export type DeployRequest = { name?: string } & Record<string, unknown>;
 
+/** What a deploy does only on request, with the code of the error that it otherwise fails with. */
+export const LOSSES = [
+  { name: "removeGuards", code: "SM-ROLLOUT-021", label: "Remove these guards" },
+  { name: "replaceVolumes", code: "SM-ROLLOUT-023", label: "Replace these volumes with empty ones. They keep their data." },
+];
+
 /**
  * The request for a form, or nothing while a required field is empty. Empty settings keep their current or default values.
  * A new application never replaces one of the same name, unless a failed attempt of this form has left it behind.
@@ -33,6 +39,7 @@ export type DeployRequest = { name?: string } & Record<string, unknown>;
 export function deployRequest(source: Source, fields: Fields, existing?: string, attempted?: string): DeployRequest | undefined {
   const text = (name: string) => fields[name]?.trim() || undefined;
   const number = (name: string) => (text(name) === undefined ? undefined : Number(text(name)));
+  const losses = Object.fromEntries(LOSSES.filter(({ name }) => fields[name]).map(({ name }) => [name, true]));
   if (source === "compose") {
     const { compose = "", dotEnv = "" } = fields;
     if (!text("name") && /^services:/m.test(compose) && !/^name:/m.test(compose)) {
@@ -40,7 +47,7 @@ export function deployRequest(source: Source, fields: Fields, existing?: string,
         next: ["enter one under Name, and use it again for later versions of the file"],
       });
     }
-    return text("compose") ? { compose, name: text("name"), files: { ".env": dotEnv } } : undefined;
+    return text("compose") ? { compose, name: text("name"), files: { ".env": dotEnv }, ...losses } : undefined;
   }
   const origin = text(source);
   if (!origin && !existing) return undefined;
@@ -69,5 +76,6 @@ export function deployRequest(source: Source, fields: Fields, existing?: string,
     buildEnv: text("buildEnv") && parseVariables("Build variables", fields.buildEnv ?? ""),
     volumes: text("volumePath") && [{ name: "data", path: text("volumePath"), size: text("volumeSize") ?? "1Gi" }],
     onlyNew: !existing && name !== attempted,
+    ...losses,
   };
 }

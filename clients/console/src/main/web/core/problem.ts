@@ -16,11 +16,16 @@ export class Problem extends Error {
   }
 }
 
+/** The denial by one of the zone's admission policies, with a code, a sentence and a next step. */
+const DENIED = / denied request: (SM-[A-Z]+-\d{3}): (.*\.) T(o .*)\.$/;
+
 const lines = (value: unknown) => (Array.isArray(value) ? value.map(String) : []);
 
 /** Reads an error of the console's server, of the billing API or of Kubernetes. */
 export function problemFrom(body: unknown, status: number): Problem {
   const { code, message, evidence, next } = (body ?? {}) as Record<string, unknown>;
+  const denied = DENIED.exec(String(message));
+  if (denied) return problemFrom({ code: denied[1], message: denied[2], next: [`t${denied[3]}`] }, status);
   const sentence = typeof message === "string" && message ? message : `The server responded with status ${status}.`;
   // The server counts fields, and not the inputs of the form.
   return new Problem(consoleText(sentence).replace(/(cannot be accepted): \d+ mistakes?\.$/, "$1."), {

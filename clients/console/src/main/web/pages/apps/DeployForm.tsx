@@ -2,13 +2,13 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { deploys, startDeploy } from "../../api/deploys";
 import type { Application } from "../../api/resources";
-import { type DeployRequest, deployRequest, type Fields, type Source } from "../../core/deploy";
+import { type DeployRequest, deployRequest, type Fields, LOSSES, type Source } from "../../core/deploy";
 import { asProblem } from "../../core/problem";
 import { link } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
 import { notify, report } from "../../ui/feedback";
-import { fieldsOf } from "../../ui/fields";
+import { Checkbox, fieldsOf } from "../../ui/fields";
 import { useAction, useStore } from "../../ui/hooks";
 import { Card } from "../../ui/layout";
 import { useSource } from "../git/GitFields";
@@ -81,6 +81,9 @@ export function DeployForm({ scope, application }: { scope: Scope; application?:
         <div class="stack sticky">
           <Card title="Review">
             <PlanView plan={plan} billing={scope.zone.billing} />
+            {LOSSES.filter(({ name, code }) => fields[name] || plan.problem?.code === code).map(({ name, label }) => (
+              <Checkbox key={name} name={name} label={label} />
+            ))}
             <button type="submit" class="primary" aria-disabled={!plan.data || busy}>
               {busy ? "Deploying…" : "Deploy"}
             </button>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useRef, useState } from "preact/hooks";
 import { kubePath, withName } from "../../api/kube";
-import { deleteObject, downloadObject, listObjects, putObject, writingKey } from "../../api/objects";
+import { deleteObject, downloadObject, isManaged, listObjects, putObject, writingKey } from "../../api/objects";
 import { repeat } from "../../api/repeat";
 import type { Bucket } from "../../api/resources";
 import { changed } from "../../api/state";
@@ -28,11 +28,7 @@ const folderLink = ({ metadata }: Bucket, prefix: string) =>
 
 type Place = { bucket: Bucket; prefix: string };
 
-/** A file system or a database would not survive a change of its objects. */
-const isManaged = ({ metadata }: Bucket) =>
-  Boolean(metadata.ownerReferences?.length || metadata.labels?.["statemesh.net/database-archive"]);
-
-const isWritable = (bucket: Bucket) => !isManaged(bucket) && writingKey(bucket) !== undefined;
+const isWritable = (bucket: Bucket) => writingKey(bucket) !== undefined;
 
 function Upload({ bucket, prefix }: Place) {
   const files = useRef<File[]>([]);
