@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from "preact/hooks";
 import { create, kubePath, readSecret } from "../../api/kube";
+import { ownKeys } from "../../api/objects";
 import type { Bucket } from "../../api/resources";
 import type { Fields } from "../../core/deploy";
 import { bytes, quantity } from "../../core/format";
@@ -32,7 +33,7 @@ function Credentials({ project, secret }: { project: string; secret: string }) {
 
 function Actions({ bucket }: { bucket: Bucket }) {
   const { name, namespace } = bucket.metadata;
-  const keys = bucket.status?.phase === "Ready" ? (bucket.status.keys ?? []) : [];
+  const keys = bucket.status?.phase === "Ready" ? ownKeys(bucket) : [];
   return (
     <>
       {keys.length > 0 && (
@@ -71,7 +72,6 @@ export function Buckets({ scope }: { scope: Scope }) {
   // An external S3 cluster reports no usage.
   const size = ({ spec, status }: Bucket) =>
     `${status?.sizeBytes === undefined ? "–" : bytes(status.sizeBytes)}${spec?.quota ? ` of ${bytes(quantity(spec.quota))}` : ""}`;
-  const isOwn = ({ metadata }: Bucket) => !metadata.ownerReferences?.length;
   return (
     <Page title="Buckets" about="Object storage with the S3 API." actions={scope.canEdit && button}>
       <Loaded from={buckets}>
@@ -101,7 +101,7 @@ export function Buckets({ scope }: { scope: Scope }) {
               },
               { title: "Objects", kind: "wide number", cell: (row) => row.status?.objects?.toLocaleString("en-US") },
               { title: "Size", kind: "wide number", cell: size },
-              { title: "Actions", kind: "actions", cell: (row) => scope.canEdit && isOwn(row) && <Actions bucket={row} /> },
+              { title: "Actions", kind: "actions", cell: (row) => scope.canEdit && <Actions bucket={row} /> },
             ]}
             empty={
               <Empty icon="buckets" title="No buckets yet">
