@@ -38,6 +38,8 @@ interface OperationProps {
   operation: string;
   /** Turns the fields into the operation's input. It may throw a Problem. */
   input: (fields: Fields) => object;
+  /** Returns further input that only the run needs, such as a wallet's signature. It is called after the user has confirmed. */
+  authorize?: () => Promise<object>;
   submit: string;
   tone?: "primary" | "danger";
   /** The text that the user must type to confirm. */
@@ -69,7 +71,8 @@ export function OperationForm(props: OperationProps & { close: () => void }) {
 
   async function perform(digest: string) {
     if (typed && fields?.confirmation?.trim() !== typed) throw new Problem(`Nothing was changed, because the name is not '${typed}'.`);
-    if (!(await followSteps(`${path}/run`, { ...plan.request, digest }, setStep))) {
+    const request = { input: { ...plan.request?.input, ...(await props.authorize?.()) }, digest };
+    if (!(await followSteps(`${path}/run`, request, setStep))) {
       throw new Problem("The connection ended before the operation did.", { next: ["check whether it took effect before you repeat it"] });
     }
     notify(props.confirmation);
