@@ -107,6 +107,11 @@ public final class BillingObjects {
                 NAME,
                 "system:authenticated",
                 only(rule("", "configmaps", "get", "list", "watch"), BillingNames.CONFIG_MAP, PriceList.NAME)));
+        all.addAll(role(
+                PriceList.NAMESPACE,
+                NAME + "-period",
+                MeteringObjects.BILLING_GROUP,
+                only(rule("", "configmaps", "patch"), PriceList.NAME)));
         all.addAll(role(UserNames.NAMESPACE, NAME, MeteringObjects.BILLING_GROUP, rule("", "serviceaccounts", "get")));
         return all;
     }

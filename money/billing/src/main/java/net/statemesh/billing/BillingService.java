@@ -61,7 +61,7 @@ public final class BillingService implements AutoCloseable, MeterBinder {
                 clock.instant());
         ledger = lease.map(opened::heldBy).orElse(opened);
         setsUpChain = escrow.configured().isEmpty() && ledger.position().followedBlock() == 0;
-        ZoneView zone = parts.keep(new ZoneView(client));
+        ZoneView zone = parts.keep(new ZoneView(client, ledger));
         Collector collector = parts.keep(Collector.start(client, new StoredEvidence(ledger)));
         accounting = parts.keep(Accounting.start(
                 ledger,
@@ -73,6 +73,7 @@ public final class BillingService implements AutoCloseable, MeterBinder {
         Webhooks webhooks = new Webhooks(ledger, escrow.zone(), config.allowsPrivateWebhooks());
         FundsController funds = new FundsController(ledger, wallet, zone, webhooks);
         repeat("funds", () -> funds.reconcile(clock.instant(), accounting.seesDeposits()));
+        repeat("period", zone::restorePeriod);
         repeat("links", new MemberLinks(client, ledger, zone, clock)::reconcile);
         repeat("webhooks", () -> webhooks.deliver(clock.instant()));
         parts.keep(new BillingServer(

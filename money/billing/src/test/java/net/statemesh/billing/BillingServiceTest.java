@@ -33,8 +33,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Funding, authorization and input checks, through the API and the service's own loops. */
 @Tag("acceptance")
 class BillingServiceTest extends BilledZone {
+    private static final int PERIOD_SECONDS = 4;
+
     @BeforeAll
     void createProjects() throws Exception {
+        api.resource(MeteringObjects.prices(new PriceList(Prices.DEFAULT, 0, PERIOD_SECONDS))).update();
         startService();
         List.of("shop", "blog").forEach(this::createProject);
         until(() -> account("shop").path("availableMicros").asLong() > 0);
@@ -67,8 +70,6 @@ class BillingServiceTest extends BilledZone {
                 .as("this zone has no master")
                 .contains("No usage has been collected");
 
-        api.resource(MeteringObjects.prices(new PriceList(Prices.DEFAULT, 0, 4)))
-                .update();
         until(() -> tick()
                 && api.pods().inNamespace("shop").list().getItems().stream().allMatch(Pod::isMarkedForDeletion));
         assertThatThrownBy(() -> createPod("third"))
@@ -82,6 +83,15 @@ class BillingServiceTest extends BilledZone {
         assertThat(api.v1().events().inNamespace("shop").list().getItems())
                 .extracting(event -> event.getReason())
                 .containsAll(calls);
+    }
+
+    @Test
+    void priceListCannotChangeThePeriod() throws Exception {
+        var list = api.resource(MeteringObjects.prices(new PriceList(Prices.DEFAULT, 0, 60)));
+        list.update();
+
+        assertThat(account("blog").path("periodSeconds").asLong()).isEqualTo(PERIOD_SECONDS);
+        until(() -> PriceList.of(list.get().getData()).periodSeconds() == PERIOD_SECONDS);
     }
 
     @Test

@@ -74,7 +74,7 @@ class DependentsTest extends BilledZone {
                 ---
                 {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: viewer}}
                 """).create();
-        zone = parts.keep(new ZoneView(billingClient));
+        zone = parts.keep(new ZoneView(billingClient, ledger));
         // The service empties the ledger when it first reaches the chain.
         eventually(() -> assertThat(ledger.position().escrow()).isNotEmpty());
     }

@@ -382,7 +382,7 @@ class LedgerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void ledgerOfVersion6KeepsItsLinksAndRecordsTheirEnd(boolean fromDump) {
+    void ledgerOfVersion6KeepsItsLinksAndTakesItsPeriodOnce(boolean fromDump) {
         Address next = TestLedger.SETTLER.address();
         downgradeToVersion6();
         Path dump = store.folder.resolve("version-6-" + fromDump);
@@ -394,6 +394,8 @@ class LedgerTest {
         close(0);
 
         assertThat(spent(CUSTOMER, next)).containsExactly(250L, 750L);
+        assertThat(List.of(ledger.periodSeconds(() -> 60), ledger.periodSeconds(() -> 15)))
+                .containsOnly(60);
     }
 
     @Test
@@ -525,7 +527,9 @@ class LedgerTest {
     }
 
     private void downgradeToVersion6() {
-        ledger.write(sql -> sql.update("drop table former_link; delete from schema_version where version >= 7"));
+        ledger.write(
+                sql -> sql.update(
+                        "drop table former_link; alter table ledger drop period_seconds; delete from schema_version where version >= 7"));
     }
 
     private void downgradeToVersion4() {

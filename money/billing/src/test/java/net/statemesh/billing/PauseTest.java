@@ -46,7 +46,7 @@ class PauseTest extends BilledZone {
         createProject("capped");
         createJob("small", "100m");
         createJob("large", "1");
-        zone = parts.keep(new ZoneView(billingClient));
+        zone = parts.keep(new ZoneView(billingClient, ledger));
         funds = new FundsController(ledger, ZONE, zone, new Webhooks(ledger, TestLedger.ZONE, true));
         Book book = new Book();
         book.move(Kind.DEPOSITS.of(ZONE.address()), Kind.AVAILABLE.of(ZONE.address()), 1_000_000);

@@ -2,7 +2,6 @@
 package net.statemesh.cli.bill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.price.Amounts;
@@ -74,11 +73,8 @@ record AccountView(JsonNode account) {
                     + ": statemesh bill limit AMOUNT");
         }
         if (funds() >= required && new ProjectFunds(account).isNearWalletLimit()) {
-            long needed = Math.max(0, micros("walletHourly") - micros("hourly"))
-                    + Math.ceilDiv(
-                            required * Duration.ofHours(1).toSeconds(),
-                            2 * account.path("periodSeconds").asLong(1));
-            steps.add("raise the wallet's hourly limit above " + Amounts.format(Math.max(needed, micros("walletLimit")))
+            steps.add("raise the wallet's hourly limit above "
+                    + Amounts.format(Math.max(micros("neededWalletLimit"), micros("walletLimit")))
                     + ": statemesh wallet limit AMOUNT --key FILE");
         }
         return steps;

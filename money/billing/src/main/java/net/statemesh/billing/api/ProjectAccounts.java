@@ -70,6 +70,12 @@ public record ProjectAccounts(
             return Json.object()
                     .put("wallet", wallet)
                     .put("availableMicros", available + withdrawing)
+                    .put("freeMicros", available)
+                    .put(
+                            "limitMicros",
+                            limitOf(sql, wallet, 0)
+                                    .map(PotWallets.Limit::hourlyMicros)
+                                    .orElse(null))
                     .put("formerMicros", new FormerTotals(sql).withdrawable(wallet, book))
                     .put("refundedMicros", new PotWallets(sql).refunded(wallet))
                     .put("movingMicros", sql.number("select amount from move where wallet = ?", wallet))
@@ -134,7 +140,7 @@ public record ProjectAccounts(
         // A sponsored project shows only its own cost, because the sum would read most projects.
         long walletHourly =
                 zoneWallet.sponsors(project) ? project.hourlyMicros() : ledger.read(sql -> hourlyMicros(sql, payer));
-        Optional<PotWallets.Limit> limit = ledger.read(sql -> limitOf(sql, project));
+        Optional<PotWallets.Limit> limit = ledger.read(sql -> limitOf(sql, project.wallet(), project.requiredMicros()));
         return Json.object()
                 .put("zone", zoneName)
                 .put("project", project.name())
@@ -149,6 +155,7 @@ public record ProjectAccounts(
                 .put(
                         "walletLimitMicros",
                         limit.map(PotWallets.Limit::hourlyMicros).orElse(null))
+                .put("neededWalletLimitMicros", neededLimitMicros(project, walletHourly))
                 .put(
                         "overWalletLimit",
                         limit.filter(PotWallets.Limit::isOverLimit).isPresent())
@@ -167,14 +174,22 @@ public record ProjectAccounts(
                 .put("linkChallenge", project.linkChallenge());
     }
 
-    /** Returns the limit of the project's own wallet, unless it has no effect while a former balance pays. */
-    private Optional<PotWallets.Limit> limitOf(Sql sql, BilledProject project) {
+    /** Returns the limit of a wallet, unless it has no effect while a former balance pays the required amount. */
+    private static Optional<PotWallets.Limit> limitOf(Sql sql, String wallet, long requiredMicros) {
         PotWallets wallets = new PotWallets(sql);
-        return project.wallet().isEmpty()
+        return wallet.isEmpty()
                         || !wallets.apply()
-                        || new FormerTotals(sql).of(project.wallet()).balance() >= Math.max(1, project.requiredMicros())
+                        || new FormerTotals(sql).of(wallet).balance() >= Math.max(1, requiredMicros)
                 ? Optional.empty()
-                : Optional.of(wallets.limit(project.wallet()));
+                : Optional.of(wallets.limit(wallet));
+    }
+
+    /** Returns the hourly limit that covers a project, with its paused workloads, and the wallet's other projects. */
+    private long neededLimitMicros(BilledProject project, long walletHourlyMicros) {
+        long own = project.state().pause().isEmpty()
+                ? project.hourlyMicros()
+                : Holds.hourlyMicrosFor(project.requiredMicros(), zone.prices().periodSeconds()) + 1;
+        return Math.max(0, walletHourlyMicros - project.hourlyMicros()) + own;
     }
 
     JsonNode link(BilledProject project, String text, String signature, String user) {

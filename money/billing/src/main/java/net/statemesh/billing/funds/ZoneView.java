@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Instant;
@@ -32,14 +34,20 @@ import net.statemesh.api.project.Project;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeStatus;
+import net.statemesh.billing.ledger.Ledger;
 import net.statemesh.billing.ledger.Projects;
 import net.statemesh.machine.Parts;
 import net.statemesh.metering.zone.ZoneQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Watches the objects that billing needs. Any thread may read its caches, which can lag. */
 public final class ZoneView implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ZoneView.class);
+
     private final Parts parts = new Parts();
     private final KubernetesClient client;
+    private final int periodSeconds;
     private final SharedIndexInformer<Project> projects;
     private final SharedIndexInformer<Pod> pods;
     private final SharedIndexInformer<Volume> volumes;
@@ -49,7 +57,7 @@ public final class ZoneView implements AutoCloseable {
     private final Map<String, SharedIndexInformer<? extends HasMetadata>> workloadsByKind;
 
     /** Returns once the caches are filled. */
-    public ZoneView(KubernetesClient client) {
+    public ZoneView(KubernetesClient client, Ledger ledger) {
         this.client = client;
         KubernetesClient lists = Informers.listClient(client);
         projects = watch(lists.resources(Project.class));
@@ -57,6 +65,7 @@ public final class ZoneView implements AutoCloseable {
         volumes = watch(lists.resources(Volume.class).inAnyNamespace());
         quotas = watch(lists.resourceQuotas().inAnyNamespace());
         prices = watch(client.configMaps().inNamespace(PriceList.NAMESPACE).withName(PriceList.NAME));
+        periodSeconds = ledger.periodSeconds(() -> listedPrices().periodSeconds());
         members = watch(lists.rbac().roleBindings().inAnyNamespace().withLabel(ProjectRole.MEMBER_LABEL));
         workloadsByKind = Map.of(
                 Workload.APPLICATION,
@@ -79,7 +88,26 @@ public final class ZoneView implements AutoCloseable {
                 .run();
     }
 
+    /** The period is that of the ledger, because the holds and the limits of projects assume that it never changes. */
     public PriceList prices() {
+        PriceList listed = listedPrices();
+        return new PriceList(listed.cap(), listed.feeBasisPoints(), periodSeconds, listed.tiers(), listed.holdback());
+    }
+
+    /** Undoes a change of the period in the price list, which nodes and clients read. */
+    public void restorePeriod() {
+        int listed = listedPrices().periodSeconds();
+        if (listed != periodSeconds) {
+            client.configMaps()
+                    .inNamespace(PriceList.NAMESPACE)
+                    .withName(PriceList.NAME)
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), """
+                            {"data": {"periodSeconds": "%d"}}""".formatted(periodSeconds));
+            LOG.warn("event=billing-period-restored refused={} periodSeconds={}", listed, periodSeconds);
+        }
+    }
+
+    private PriceList listedPrices() {
         return PriceList.of(prices.getStore().list().stream()
                 .findFirst()
                 .map(ConfigMap::getData)

@@ -16,6 +16,8 @@ public record FormerLinks(Sql sql) {
     private static final int MAX_CHANGES_PER_HOUR = 20;
 
     /**
+     * A time in which a project had one wallet.
+     *
      * @param wallet empty for a time without a link
      * @param ends the epoch second at which the next link began
      * @param isHeldOnly whether the wallet pays only from its hold, because the link may have ended much earlier

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import net.statemesh.api.billing.BillingErrors;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.payments.evm.Chain;
@@ -132,6 +133,16 @@ public final class Ledger {
 
     public Position position() {
         return read(Position::in);
+    }
+
+    /** Returns the length of a billing period. The first call stores the given one for good. */
+    public int periodSeconds(IntSupplier first) {
+        return Math.toIntExact(change(sql -> {
+            if (sql.number("select period_seconds from ledger") == 0) {
+                sql.update("update ledger set period_seconds = ?", first.getAsInt());
+            }
+            return sql.number("select period_seconds from ledger");
+        }));
     }
 
     private Sql locked(Sql sql) {

@@ -8,3 +8,6 @@ create table former_link (
     primary key (project, ends)
 );
 create index on former_link (ends);
+
+-- This is the length of a billing period. It is 0 until the service has first read the price list.
+alter table ledger add period_seconds int not null default 0;

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import net.statemesh.api.SystemNames;
-import net.statemesh.api.price.PriceList;
 import net.statemesh.bench.Benchmark;
 import net.statemesh.bench.Figures;
 import net.statemesh.bench.failover.Product;
@@ -59,6 +58,7 @@ public final class ScaleBenchmark implements Benchmark {
                 "--detach",
                 "--engine=kubernetes",
                 "--nodes=1",
+                "--billing-period=" + Step.PERIOD.toSeconds() + "s",
                 "--https-port=" + FreePorts.one(),
                 "--http-port=" + FreePorts.one()));
         Stream.ofNullable(System.getProperty("statemesh.binaries"))
@@ -84,12 +84,6 @@ public final class ScaleBenchmark implements Benchmark {
                 .inNamespace(SystemNames.NAMESPACE)
                 .withName(SystemNames.ZONE_CONFIG_MAP)
                 .edit(settings -> settings.edit().removeFromData("chain").build());
-        client.configMaps()
-                .inNamespace(PriceList.NAMESPACE)
-                .withName(PriceList.NAME)
-                .edit(prices -> prices.edit()
-                        .addToData("periodSeconds", Long.toString(Step.PERIOD.toSeconds()))
-                        .build());
         product.text("node", "cordon", SimulatedNodes.REAL_NODE);
     }
 }
