@@ -74,6 +74,7 @@ public final class RevokeUser implements Callable<Integer> {
                                 "  The user cannot sign in again while the list 'blocked' of statemesh users settings has the name.");
             }
             revokeTokens(api);
+            session.console().progress("  The zone suspends the Git connections that the user changed last.");
             for (String project : user.projects()) {
                 session.console()
                         .progress("  Project " + project

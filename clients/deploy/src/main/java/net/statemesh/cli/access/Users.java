@@ -47,6 +47,7 @@ public record Users(ApiClient api) {
         return all().stream().filter(user -> user.name().equals(name)).findFirst();
     }
 
+    /** The user gets the roles that the name already has, so callers check them first. */
     public TokenAccounts.Issued add(String name, Duration valid) {
         if (api.find("/api/v1/namespaces/" + UserNames.NAMESPACE).isEmpty()) {
             throw new StateMeshException(
@@ -55,7 +56,7 @@ public record Users(ApiClient api) {
                     List.of("the namespace " + UserNames.NAMESPACE + " does not exist"),
                     List.of("upgrade it with statemesh up or statemesh zone install"));
         }
-        return accounts().create(name, Map.of(LABEL, "true"), valid, uid -> {});
+        return accounts().create(name, Map.of(LABEL, "true", UserNames.INHERITS_LABEL, "true"), valid, uid -> {});
     }
 
     public TokenAccounts.Issued renew(String name, Duration valid) {

@@ -30,6 +30,12 @@ public final class UserNames {
     /** The label of a user's service account. */
     public static final String LABEL = ApiGroup.GROUP + "/user";
 
+    /**
+     * The label of a user's service account that may have the roles of a revoked user of the same name. Without it, the
+     * master deletes such an account.
+     */
+    public static final String INHERITS_LABEL = ApiGroup.GROUP + "/inherits-roles";
+
     private static final String ACCOUNT = "system:serviceaccount:";
 
     private UserNames() {}

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.project;
 
+import static java.util.function.Predicate.not;
+
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
@@ -16,12 +18,14 @@ import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
+import net.statemesh.api.project.Project;
 import net.statemesh.api.source.Source;
 import net.statemesh.zone.exact.ExactDeletion;
 import net.statemesh.zone.queue.WorkQueue;
@@ -31,7 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Ends what would let a user deploy after they have lost their role: it deletes the deploy tokens that they created,
  * and suspends the Sources that they last changed. It acts on the present state, so it does not matter which client
- * removed the user, or whether a master was running.
+ * removed the user, or whether a master was running. The Sources of a revoked user are suspended too, whereas the
+ * administrator chooses which of their tokens end.
  */
 final class FormerMembers implements AutoCloseable {
     /** The API server may learn of a removal after the master, and other bindings are not watched. */
@@ -44,18 +49,27 @@ final class FormerMembers implements AutoCloseable {
     private final WorkQueue<String> projects;
     private final SharedIndexInformer<ServiceAccount> accounts;
 
-    FormerMembers(KubernetesClient client, WorkQueue<String> projects) {
+    /** @param userChanged is given the name of a user who was added or revoked */
+    FormerMembers(KubernetesClient client, WorkQueue<String> projects, Consumer<String> userChanged) {
         this.client = client;
         this.projects = projects;
         accounts = ProjectAccess.watch(client.serviceAccounts().inAnyNamespace(), account -> {
-            if (isDeployToken(account)) {
+            if (account.getMetadata().getNamespace().equals(UserNames.NAMESPACE)) {
+                userChanged.accept(account.getMetadata().getName());
+            } else if (isDeployToken(account)) {
                 projects.add(account.getMetadata().getNamespace());
             }
         });
     }
 
+    boolean hasSynced() {
+        return accounts.hasSynced();
+    }
+
     /** @param roles the strongest role of each user in the project */
-    void reconcile(String project, Map<String, ProjectRole> roles, List<GenericKubernetesResource> sources) {
+    void reconcile(Project object, Map<String, ProjectRole> roles, List<GenericKubernetesResource> sources) {
+        String project = object.getMetadata().getName();
+        UserAccounts users = new UserAccounts(client, accounts.getStore());
         ResourceAttributes creating = new ResourceAttributesBuilder()
                 .withNamespace(project)
                 .withVerb("create")
@@ -73,8 +87,12 @@ final class FormerMembers implements AutoCloseable {
                 .forEach(this::revoke);
         sources.stream()
                 .filter(source -> !Boolean.TRUE.equals(source.get("spec", "suspended"))
-                        && hasAuthorLeft(source, roles, ProjectRole.DEVELOPER, connecting))
+                        && (UserNames.userOf(author(source))
+                                        .filter(not(users::exists))
+                                        .isPresent()
+                                || hasAuthorLeft(source, roles, ProjectRole.DEVELOPER, connecting)))
                 .forEach(this::suspend);
+        users.reconcile(object, roles.keySet());
     }
 
     /**

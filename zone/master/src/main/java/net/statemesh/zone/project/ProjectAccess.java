@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,9 +40,11 @@ import net.statemesh.zone.queue.WorkQueue;
  */
 final class ProjectAccess implements AutoCloseable {
     private static final long NO_RESYNC = 0;
+    private static final Duration SYNC_POLL = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
     private final ZoneCache cache;
+    private final WorkQueue<String> queue;
     private final ProjectObjectWriter objects;
     private final SharedIndexInformer<ClusterRole> readerRoles;
     private final SharedIndexInformer<ClusterRoleBinding> readerBindings;
@@ -57,9 +60,9 @@ final class ProjectAccess implements AutoCloseable {
         Consumer<String> changed = queue::add;
         this.client = client;
         this.cache = cache;
+        this.queue = queue;
         this.objects = objects;
         builds = cache.runsWorkloads() ? Optional.of(new BuildAccess(client, objects, changed)) : Optional.empty();
-        formerMembers = builds.map(_ -> new FormerMembers(client, queue));
         Consumer<HasMetadata> ofLabel =
                 object -> changed.accept(object.getMetadata().getLabels().getOrDefault(Labels.PROJECT, ""));
         readerRoles = watch(client.rbac().clusterRoles().withLabel(Labels.PROJECT), ofLabel);
@@ -73,6 +76,20 @@ final class ProjectAccess implements AutoCloseable {
         releaseRoles = watch(
                 client.rbac().roles().inAnyNamespace().withLabel(UserNames.RELEASES_LABEL),
                 role -> changed.accept(role.getMetadata().getNamespace()));
+        formerMembers = builds.map(
+                _ -> new FormerMembers(client, queue, user -> projectsOf(user).forEach(changed)));
+    }
+
+    private Stream<String> projectsOf(String user) {
+        return Stream.concat(
+                cache.projects().getStore().list().stream()
+                        .filter(project ->
+                                ProjectReaders.roles(project, List.of()).containsKey(user))
+                        .map(project -> project.getMetadata().getName()),
+                memberBindings.getStore().list().stream()
+                        .filter(binding ->
+                                user.equals(binding.getMetadata().getLabels().get(ProjectRole.MEMBER_LABEL)))
+                        .map(binding -> binding.getMetadata().getNamespace()));
     }
 
     static <T extends HasMetadata> SharedIndexInformer<T> watch(
@@ -116,8 +133,14 @@ final class ProjectAccess implements AutoCloseable {
     /** Call this after the owner's binding has been written. */
     void endAccessOfFormerMembers(Project project) {
         String name = project.getMetadata().getName();
+        if (formerMembers
+                .filter(former -> !former.hasSynced() || !memberBindings.hasSynced())
+                .isPresent()) {
+            queue.addAfter(name, SYNC_POLL);
+            return;
+        }
         formerMembers.ifPresent(former -> former.reconcile(
-                name,
+                project,
                 ProjectReaders.roles(
                         project, ConsistentIndex.read(memberBindings.getIndexer(), Cache.NAMESPACE_INDEX, name)),
                 builds.orElseThrow().sourcesOf(name)));
