@@ -10,11 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import net.statemesh.api.billing.BillingErrors;
-import net.statemesh.api.billing.BillingNames;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.price.Amounts;
 import net.statemesh.cli.Confirmation;
@@ -23,6 +22,8 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.billing.BillingApi;
 import net.statemesh.cli.billing.ProjectFunds;
 import net.statemesh.cli.chain.AccountKey;
+import net.statemesh.cli.operation.Operation;
+import net.statemesh.cli.operation.access.PayerChanges;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.client.SignedText;
@@ -43,7 +44,6 @@ import picocli.CommandLine.Spec;
 @Command(mixinStandardHelpOptions = true)
 abstract class AccountChange implements Callable<Integer> {
     final Session session;
-    private final String path;
 
     @Mixin
     private final ProjectOption project = new ProjectOption();
@@ -51,48 +51,31 @@ abstract class AccountChange implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    private AccountChange(Session session, String path) {
+    private AccountChange(Session session) {
         this.session = session;
-        this.path = path;
     }
 
-    abstract Map<String, String> body(String project, JsonNode account);
-
-    /** Returns false if the change would pause the project, and the user declines that. */
-    boolean isConfirmed(BillingApi billing, ProjectFunds funds, Map<String, String> body) {
-        return true;
-    }
+    abstract int change(String project);
 
     @Override
     public Integer call() {
-        String name = project.name(session);
-        try (BillingApi billing = open()) {
-            return change(billing, name);
-        }
+        return change(project.name(session));
     }
 
-    BillingApi open() {
-        return ConsoleOption.ofLogin(session);
+    PayerChanges payer(String name) {
+        return new PayerChanges(() -> ConsoleOption.ofLogin(session), name);
     }
 
-    int change(BillingApi billing, String name) {
-        String account = "/v1/projects/" + name;
-        JsonNode before = billing.get(account);
-        Map<String, String> body = body(name, before);
-        if (!before.path("deleted").asBoolean() && !isConfirmed(billing, new ProjectFunds(before), body)) {
+    int run(Confirmation confirmation, Operation<JsonNode> change, Consumer<JsonNode> report) {
+        if (!confirmation.despite(session, change.plan())) {
             return 1;
         }
-        JsonNode changed = billing.post(account + path, Json.tree(body));
-        if (changed.path("repeated").asBoolean()) {
-            session.console()
-                    .progress("A " + path.substring(1, path.length() - 1)
-                            + " with this ID was granted before, so nothing was added.");
-        } else if (changed.has("repeated")) {
-            session.console()
-                    .done("Granted " + Amounts.format(Amounts.parse("AMOUNT", body.getOrDefault("amount", ""))) + ".");
-        }
-        print(changed, () -> new AccountView(changed).print(session.console()));
+        report.accept(change.run(session.console()));
         return 0;
+    }
+
+    void printAccount(JsonNode account) {
+        print(account, () -> new AccountView(account).print(session.console()));
     }
 
     void print(JsonNode document, Runnable text) {
@@ -100,6 +83,47 @@ abstract class AccountChange implements Callable<Integer> {
             session.console().result(Documents.text(document, output.format()));
         } else {
             text.run();
+        }
+    }
+
+    /** A command that posts one setting of the account. */
+    abstract static class Setting extends AccountChange {
+        private final String path;
+
+        private Setting(Session session, String path) {
+            super(session);
+            this.path = path;
+        }
+
+        abstract Map<String, String> body();
+
+        /** Returns false if the change would pause the project, and the user declines that. */
+        boolean isConfirmed(ProjectFunds funds) {
+            return true;
+        }
+
+        @Override
+        int change(String name) {
+            try (BillingApi billing = ConsoleOption.ofLogin(session)) {
+                String account = "/v1/projects/" + name;
+                JsonNode before = billing.get(account);
+                Map<String, String> body = body();
+                if (!before.path("deleted").asBoolean() && !isConfirmed(new ProjectFunds(before))) {
+                    return 1;
+                }
+                JsonNode changed = billing.post(account + path, Json.tree(body));
+                if (changed.path("repeated").asBoolean()) {
+                    session.console()
+                            .progress("A " + path.substring(1, path.length() - 1)
+                                    + " with this ID was granted before, so nothing was added.");
+                } else if (changed.has("repeated")) {
+                    session.console()
+                            .done("Granted " + Amounts.format(Amounts.parse("AMOUNT", body.getOrDefault("amount", "")))
+                                    + ".");
+                }
+                printAccount(changed);
+                return 0;
+            }
         }
     }
 
@@ -114,32 +138,22 @@ abstract class AccountChange implements Callable<Integer> {
         private final Confirmation confirmation = new Confirmation();
 
         Link(Session session) {
-            super(session, "/wallet");
+            super(session);
         }
 
         @Override
-        Map<String, String> body(String project, JsonNode account) {
+        int change(String name) {
             SigningKey signer = key.read(session);
-            String message = BillingNames.linkMessage(
-                    account.path("zone").asText(),
-                    project,
-                    account.path("linkChallenge").asText());
-            return Map.of("wallet", signer.address().toString(), "signature", SignedText.sign(signer, message));
-        }
-
-        @Override
-        boolean isConfirmed(BillingApi billing, ProjectFunds funds, Map<String, String> body) {
-            String wallet = body.getOrDefault("wallet", "");
-            long available =
-                    billing.get("/v1/wallets/" + wallet).path("availableMicros").asLong();
-            return wallet.equalsIgnoreCase(funds.account().path("wallet").asText())
-                    || confirmation.despite(session, funds.pauseByWallet(available));
+            return run(
+                    confirmation,
+                    payer(name).link(signer.address().toString(), consent -> SignedText.sign(signer, consent)),
+                    this::printAccount);
         }
     }
 
     @Command(
             description =
-                    "With --key, the wallet ends its own link and you need no role in the project. The wallet's hold still pays for the open billing period.")
+                    "With --key, the wallet ends its own link and you need no role in the project. The wallet still pays for the time until now.")
     static final class Unlink extends AccountChange {
         @Mixin
         private final AccountKey key = new AccountKey();
@@ -154,35 +168,22 @@ abstract class AccountChange implements Callable<Integer> {
         private @Nullable CommandSpec command;
 
         Unlink(Session session) {
-            super(session, "/wallet");
+            super(session);
         }
 
         @Override
-        Map<String, String> body(String project, JsonNode account) {
-            return Map.of("wallet", "");
-        }
-
-        @Override
-        boolean isConfirmed(BillingApi billing, ProjectFunds funds, Map<String, String> body) {
-            return confirmation.despite(session, funds.pauseByUnlinking());
-        }
-
-        @Override
-        BillingApi open() {
-            return console.open(session);
-        }
-
-        @Override
-        int change(BillingApi billing, String name) {
+        int change(String name) {
             if (console.isGiven()
                     || Objects.requireNonNull(command)
                             .commandLine()
                             .getParseResult()
                             .hasMatchedOption("--key")) {
-                return asHolder(new WalletHolder(billing, key.read(session)), name);
+                try (BillingApi billing = console.open(session)) {
+                    return asHolder(new WalletHolder(billing, key.read(session)), name);
+                }
             }
             try {
-                return super.change(billing, name);
+                return run(confirmation, payer(name).unlink(), this::printAccount);
             } catch (StateMeshException e) {
                 throw e.code().code().equals(BillingErrors.FORBIDDEN.code())
                         ? new StateMeshException(
@@ -197,24 +198,21 @@ abstract class AccountChange implements Callable<Integer> {
 
         private int asHolder(WalletHolder holder, String name) {
             JsonNode link = holder.link(name);
-            Optional<String> warning = link.path("hourlyMicros").asLong() == 0
-                    ? Optional.empty()
-                    : Optional.of("The project " + name + " will be paused, unless a credit or the zone pays for it.");
-            if (!confirmation.despite(session, warning)) {
-                return 1;
-            }
-            print(
-                    holder.unlink(link),
-                    () -> session.console()
-                            .result("The wallet " + holder.key().address() + " no longer pays for " + name + "."));
-            return 0;
+            String wallet = holder.key().address().toString();
+            return run(
+                    confirmation,
+                    PayerChanges.unlinkAsHolder(wallet, link, () -> holder.unlink(link)),
+                    result -> print(
+                            result,
+                            () -> session.console()
+                                    .result("The wallet " + wallet + " no longer pays for " + name + ".")));
         }
     }
 
     @Command(
             description =
                     "The project is paused when the rest of the limit does not cover two billing periods. From the next period on, it pays nothing beyond the limit.")
-    static final class Limit extends AccountChange {
+    static final class Limit extends Setting {
         @Parameters(paramLabel = "AMOUNT", description = "Dollars per calendar month in UTC, such as 25.50, or 'none'.")
         private String amount = "";
 
@@ -226,19 +224,19 @@ abstract class AccountChange implements Callable<Integer> {
         }
 
         @Override
-        Map<String, String> body(String project, JsonNode account) {
+        Map<String, String> body() {
             return Map.of("amount", amount);
         }
 
         @Override
-        boolean isConfirmed(BillingApi billing, ProjectFunds funds, Map<String, String> body) {
+        boolean isConfirmed(ProjectFunds funds) {
             return amount.equals("none")
                     || confirmation.despite(session, funds.pauseByLimit(Amounts.parse("amount", amount)));
         }
     }
 
     @Command(description = "The URL receives a POST request with JSON for each warning, pause and resumption.")
-    static final class Webhook extends AccountChange {
+    static final class Webhook extends Setting {
         @Parameters(
                 paramLabel = "URL",
                 description = "An HTTPS URL, '-' to read a secret one from standard input, or 'none'.")
@@ -249,7 +247,7 @@ abstract class AccountChange implements Callable<Integer> {
         }
 
         @Override
-        Map<String, String> body(String project, JsonNode account) {
+        Map<String, String> body() {
             return Map.of(
                     "url",
                     url.equals("-")
@@ -264,7 +262,7 @@ abstract class AccountChange implements Callable<Integer> {
     }
 
     /** An administrator gives a project money, once for each ID. */
-    abstract static class Grant extends AccountChange {
+    abstract static class Grant extends Setting {
         private final String noun;
 
         @Parameters(paramLabel = "AMOUNT", description = "Dollars, such as 5 or 0.25.")
@@ -290,7 +288,7 @@ abstract class AccountChange implements Callable<Integer> {
         }
 
         @Override
-        Map<String, String> body(String project, JsonNode account) {
+        Map<String, String> body() {
             String dollars = Amounts.decimal(Amounts.parsePositive("AMOUNT", amount));
             String key =
                     Objects.requireNonNullElseGet(id, () -> UUID.randomUUID().toString());
@@ -320,8 +318,8 @@ abstract class AccountChange implements Callable<Integer> {
         }
 
         @Override
-        Map<String, String> body(String project, JsonNode account) {
-            Map<String, String> body = new HashMap<>(super.body(project, account));
+        Map<String, String> body() {
+            Map<String, String> body = new HashMap<>(super.body());
             body.put("operator", operator);
             return body;
         }

@@ -4,12 +4,13 @@ package net.statemesh.cli.members;
 import java.util.concurrent.Callable;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.access.ProjectRole;
-import net.statemesh.api.access.UserNames;
 import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
-import net.statemesh.cli.access.Members;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.operation.Operation;
+import net.statemesh.cli.operation.access.MemberChanges;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,6 +32,9 @@ final class AddMember implements Callable<Integer> {
     @Mixin
     private final ProjectOption project = new ProjectOption();
 
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
     AddMember(Session session) {
         this.session = session;
     }
@@ -40,11 +44,13 @@ final class AddMember implements Callable<Integer> {
         ProjectRole chosen = ProjectRole.ofWord(role)
                 .orElseThrow(() -> LoginErrors.error(
                         CliErrors.USAGE, "--role is '" + role + "', but must be owner, developer or viewer."));
-        String name = project.name(session);
         try (ApiClient api = session.api()) {
-            new Members(api, name).set(user, chosen);
+            Operation<String> change = new MemberChanges(api, project.name(session)).setRole(user, chosen);
+            if (!confirmation.despite(session, change.plan())) {
+                return 1;
+            }
+            change.run(session.console());
         }
-        session.console().done(UserNames.canonical(user) + " has the role " + role + " in project " + name);
         return 0;
     }
 }

@@ -36,7 +36,9 @@ final class ListMembers implements Callable<Integer> {
                                     Column.of("USER", Members.Member::user),
                                     Column.of(
                                             "ROLE",
-                                            member -> member.role().word() + (member.primary() ? " (primary)" : ""))),
+                                            member -> member.role().word()
+                                                    + (member.primary() ? " (primary)" : "")
+                                                    + (member.revoked() ? " (revoked)" : ""))),
                             Members.Member::user,
                             Members.Member::document)
                     .print(

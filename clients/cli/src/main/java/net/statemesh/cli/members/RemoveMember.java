@@ -2,13 +2,14 @@
 package net.statemesh.cli.members;
 
 import java.util.concurrent.Callable;
-import net.statemesh.api.access.UserNames;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.ProjectOption;
 import net.statemesh.cli.Session;
-import net.statemesh.cli.access.Members;
+import net.statemesh.cli.access.ConsoleClient;
 import net.statemesh.cli.client.ApiClient;
-import net.statemesh.cli.client.SelfReviews;
+import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.operation.Operation;
+import net.statemesh.cli.operation.access.MemberChanges;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -33,23 +34,22 @@ final class RemoveMember implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String name = project.name(session);
         try (ApiClient api = session.api()) {
-            String caller = new SelfReviews(api).name();
-            if (!confirmation.despite(session, LeaveProject.pauseWithout(api, name, UserNames.canonical(user)))) {
-                return 1;
-            }
-            if (UserNames.canonical(user).equals(caller)) {
-                LeaveProject.leave(session, api, name, caller);
-                return 0;
-            }
-            new Members(api, name).remove(user);
+            return remove(session, confirmation, new MemberChanges(api, project.name(session)), user);
         }
-        session.console().done("removed  " + UserNames.canonical(user) + " from project " + name);
-        session.console()
-                .progress(
-                        "  Change the Secrets that they knew, and review the remaining deploy tokens: statemesh tokens list --project "
-                                + name);
+    }
+
+    static int remove(Session session, Confirmation confirmation, MemberChanges members, String user) {
+        ApiClient api = members.api();
+        String path = "/api/projects/" + ApiPaths.encode(members.project()) + "/members/" + ApiPaths.encode(user);
+        Operation<String> removal = members.remove(
+                user,
+                () -> ConsoleClient.of(api, session.context().publicAuthority())
+                        .call("DELETE", path, api.who().token()));
+        if (!confirmation.despite(session, removal.plan())) {
+            return 1;
+        }
+        removal.run(session.console());
         return 0;
     }
 }

@@ -11,17 +11,16 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
-import net.statemesh.api.access.UserNames;
 import net.statemesh.api.application.Priority;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.project.DeletedProjects;
-import net.statemesh.api.project.NameReuse;
 import net.statemesh.api.project.Profile;
 import net.statemesh.api.project.ProjectIsolation;
 import net.statemesh.api.project.ProjectSpec;
 import net.statemesh.api.validation.ProjectValidation;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.cli.CliErrors;
+import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.ZoneContext;
@@ -29,6 +28,8 @@ import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.manifest.Schema;
+import net.statemesh.cli.operation.Operation;
+import net.statemesh.cli.operation.access.PrimaryOwner;
 import net.statemesh.cli.output.Documents;
 import net.statemesh.cli.output.OutputOption;
 import net.statemesh.machine.Json;
@@ -107,6 +108,9 @@ public final class CreateProject implements Callable<Integer> {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
+    @Mixin
+    private final Confirmation confirmation = new Confirmation();
+
     public CreateProject(Session session) {
         this.session = session;
     }
@@ -130,16 +134,29 @@ public final class CreateProject implements Callable<Integer> {
                                         + name);
                 return finish(created);
             }
-            Optional<JsonNode> before = api.find(ApiPaths.project(name));
-            boolean there = before.isPresent();
+            boolean there = api.find(ApiPaths.project(name)).isPresent();
             if (reuseName) {
                 manifest.withObject("/metadata/annotations").put(DeletedProjects.REUSE, "true");
             } else if (!there) {
                 Projects.requireNotRetired(api, name, owner);
             }
-            JsonNode written = there && !onlyNew
-                    ? api.mergePatch(ApiPaths.project(name), Json.object().set("spec", manifest.get("spec")))
-                    : api.create(ApiPaths.projects(), manifest);
+            JsonNode written;
+            if (!there || onlyNew) {
+                written = api.create(ApiPaths.projects(), manifest);
+                if (owner != null) {
+                    new PrimaryOwner(api, name)
+                            .awaitIfUnknown(owner)
+                            .ifPresent(warning -> session.console().progress("  ! " + warning));
+                }
+            } else if (owner == null) {
+                written = api.mergePatch(ApiPaths.project(name), Json.object().set("spec", manifest.get("spec")));
+            } else {
+                Operation<JsonNode> change = new PrimaryOwner(api, name).replace(owner, manifest.withObject("/spec"));
+                if (!confirmation.despite(session, change.plan())) {
+                    return 1;
+                }
+                written = change.run(session.console());
+            }
             if (!disks.removals().isEmpty()) {
                 // The master would fill in a limit that is removed before it has seen the project.
                 new ProjectWait(api).ready(name, wait.timeout());
@@ -149,16 +166,6 @@ public final class CreateProject implements Callable<Integer> {
                 written = new ProjectWait(api).ready(name, wait.timeout());
             }
             session.console().done((there ? "updated  " : "created  ") + "project " + name);
-            if (owner != null) {
-                String previous = before.map(
-                                project -> project.at("/spec/owner").asText())
-                        .orElse("");
-                if (!previous.equals(owner) && OwnerWarnings.isUnknown(api, UserNames.canonical(owner))) {
-                    new NameReuse(api::list, api::mergePatch).await(name, owner);
-                }
-                OwnerWarnings.of(api, name, previous, owner)
-                        .forEach(warning -> session.console().progress("  ! " + warning));
-            }
             if (isolation != null) {
                 IsolationWarning.of(api, isolation(isolation))
                         .ifPresent(warning -> session.console().progress("  ! " + warning));

@@ -146,8 +146,12 @@ class UserCommandsTest extends EndToEndFixture {
             String[] deploy = {"deploy", "web", "--image", "web:1", "--dry-run"};
             ok(run(token, laptop, deploy));
 
-            ok(run((isPrimary ? change : change + " -p " + project).split(" ", -1)));
+            Run changed = run((isPrimary ? change : change + " -p " + project).split(" ", -1));
 
+            ok(changed);
+            assertThat(changed.err()).contains("token 'ended' is deleted").doesNotContain("'kept'", "'of-admin'");
+            assertThat(changed.err().contains("Git connection of 'ended' is suspended"))
+                    .isEqualTo(isSuspended);
             await().atMost(PATIENCE).untilAsserted(() -> {
                 assertThat(ok(run("tokens", "list", "-p", project)))
                         .contains("of-admin", "kept")
@@ -164,6 +168,32 @@ class UserCommandsTest extends EndToEndFixture {
                             .at("/metadata/annotations")
                             .toString())
                     .contains(project + (isSuspended ? "-one" : "-two"));
+        }
+    }
+
+    @Test
+    void zoneSuspendsTheConnectionsOfARevokedUserAndRefusesANamesake() throws IOException {
+        connectAndCreateToken(add("pia", "atlas"), "atlas", "maps");
+        try (ApiClient admin = new ApiClient(Kubeconfig.read(zone.folder().resolve("kubeconfig")))) {
+            await().atMost(PATIENCE)
+                    .until(() -> admin.get(ApiPaths.project("atlas")).toString().contains("pia="));
+
+            ok(run("users", "revoke", "pia", "--tokens", "none"));
+
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertThat(ok(run("git", "show", "maps", "-p", "atlas"))).contains("Suspended");
+                assertThat(ok(run("members", "list", "-p", "atlas"))).contains("(revoked)");
+            });
+            assertThat(ok(run("tokens", "list", "-p", "atlas"))).contains("maps");
+
+            admin.create(UserObjects.ACCOUNTS, TokenAccounts.object("v1", "ServiceAccount", "pia"));
+            await().atMost(PATIENCE)
+                    .until(() -> admin.find(UserObjects.ACCOUNTS + "/pia").isEmpty());
+
+            String credentials = ok(run("users", "add", "pia", "--reuse-name"));
+            await().atMost(PATIENCE)
+                    .until(() -> !ok(run("members", "list", "-p", "atlas")).contains("(revoked)"));
+            assertThat(login(credentials).err()).contains("project atlas");
         }
     }
 

@@ -128,7 +128,7 @@ public final class SelfService {
     }
 
     /** Viewers and developers have no permission to delete their own bindings. */
-    void leave(Caller caller, ApiClient asCaller, String project) {
+    public void leave(Caller caller, ApiClient asCaller, String project) {
         Changes.complete(() -> new Members(asCaller, project)
                 .leave(caller.name(), zone.own())
                 .forEach(binding -> audit(caller, project, "delete", "rolebindings", binding)));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.console.projects;
 
+import net.statemesh.api.access.UserNames;
+import net.statemesh.api.Annotations;
 import static net.statemesh.console.TestConsole.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +34,7 @@ class MembersTest {
     private final String project = console.project(ownerName);
     private final String core = "/api/k8s/api/v1/namespaces/" + project;
     private final String members = "/api/projects/" + project + "/members/";
+    private final String operations = "/api/projects/" + project + "/operations/";
 
     @Test
     void viewerChangesNothingAndReadsNoSecrets() {
@@ -162,6 +165,53 @@ class MembersTest {
         owner.delete(members + "nobody").expect(404);
 
         assertThat(listed()).containsExactly(ownerName + " owner");
+    }
+
+    @Test
+    void addingAMemberAgainIsRefusedAndChangesNoRole() {
+        operate(owner, "add-member", Map.of("user", memberName, "role", "owner"));
+
+        assertThat(plan(owner, "add-member", Map.of("user", memberName, "role", "viewer"))
+                        .expect(409)
+                        .text())
+                .contains("already a member");
+        assertThat(listed()).contains(memberName + " owner");
+    }
+
+    @Test
+    void planOfARemovalNamesTheTokensThatEnd() {
+        grant("owner");
+        ObjectNode token = TokenAccounts.object("v1", "ServiceAccount", "deploy-token-ci");
+        token.withObject("/metadata/annotations")
+                .put(Annotations.AUTHOR, "system:serviceaccount:" + UserNames.NAMESPACE + ":" + memberName);
+        member.post(core + "/serviceaccounts", token).expect(201);
+
+        assertThat(plan(owner, "remove-member", Map.of("user", memberName))
+                        .expect(200)
+                        .at("/stops/0"))
+                .contains("deploy token 'ci' is deleted");
+        assertThat(listed()).contains(memberName + " owner");
+    }
+
+    @Test
+    void viewerPlansNothingButTheirOwnLeaving() {
+        grant("viewer");
+        plan(member, "change-role", Map.of("user", memberName, "role", "owner")).expect(403);
+        plan(owner, "replace-owner", Map.of("user", memberName)).expect(403);
+
+        operate(member, "remove-member", Map.of("user", memberName));
+
+        assertThat(listed()).containsExactly(ownerName + " owner");
+    }
+
+    private Response plan(TestBrowser browser, String operation, Map<String, String> input) {
+        return browser.post(operations + operation + "/plan", Map.of("input", input));
+    }
+
+    private void operate(TestBrowser browser, String operation, Map<String, String> input) {
+        String digest = plan(browser, operation, input).expect(200).at("/digest");
+        browser.post(operations + operation + "/run", Map.of("input", input, "digest", digest))
+                .expect(200);
     }
 
     private void grant(String role) {

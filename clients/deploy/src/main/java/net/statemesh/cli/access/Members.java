@@ -12,6 +12,7 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.access.LoginErrors;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
+import net.statemesh.api.project.ProjectUsers;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiObjects;
 import net.statemesh.cli.client.ApiPaths;
@@ -25,29 +26,38 @@ import net.statemesh.cli.client.TokenAccounts;
 public record Members(ApiClient api, String project) {
     private static final String RBAC = "rbac.authorization.k8s.io";
 
-    /** One member. The primary owner is the one that the Project names, whom only an administrator can change. */
-    public record Member(String user, ProjectRole role, boolean primary) {
+    /**
+     * One member. The primary owner is the one that the Project names, whom only an administrator can change.
+     *
+     * @param revoked whether the administrator has revoked the user, whose role then has no effect
+     */
+    public record Member(String user, ProjectRole role, boolean primary, boolean revoked) {
         public ObjectNode document() {
             return JsonNodeFactory.instance
                     .objectNode()
                     .put("user", user)
                     .put("role", role.word())
-                    .put("primary", primary);
+                    .put("primary", primary)
+                    .put("revoked", revoked);
         }
     }
 
     /** Returns the primary owner first, and then the others by name. */
     public List<Member> all() {
-        String owner = UserNames.canonical(
-                api.get(ApiPaths.project(project)).at("/spec/owner").asText());
+        JsonNode object = api.get(ApiPaths.project(project));
+        String owner = UserNames.canonical(object.at("/spec/owner").asText());
+        ProjectUsers users = ProjectUsers.parse(
+                object.at("/metadata/annotations").path(ProjectUsers.ANNOTATION).asText());
         Stream<Member> others = bindings().stream()
                 .flatMap(binding ->
                         ProjectRole.ofClusterRole(binding.at("/roleRef/name").asText())
-                                .map(role -> new Member(userOf(binding), role, false))
+                                .map(role -> new Member(userOf(binding), role, false, users.isRevoked(userOf(binding))))
                                 .stream())
                 .sorted(Comparator.comparing(Member::user));
         return Stream.concat(
-                        Stream.of(new Member(owner, ProjectRole.OWNER, true)).filter(_ -> !owner.isEmpty()), others)
+                        Stream.of(new Member(owner, ProjectRole.OWNER, true, users.isRevoked(owner)))
+                                .filter(_ -> !owner.isEmpty()),
+                        others)
                 .toList();
     }
 
@@ -55,14 +65,10 @@ public record Members(ApiClient api, String project) {
     public ProjectRole roleOf(String user, JsonNode projectObject) {
         return isPrimaryOwner(user, projectObject)
                 ? ProjectRole.OWNER
-                : api
-                        .listIfAllowed(collection() + "?labelSelector="
-                                + ApiPaths.encode(ProjectRole.MEMBER_LABEL + "=" + user))
-                        .stream()
-                        .flatMap(binding -> ProjectRole.ofClusterRole(
-                                binding.at("/roleRef/name").asText())
+                : strongestRole(api
+                                .listIfAllowed(collection() + "?labelSelector="
+                                        + ApiPaths.encode(ProjectRole.MEMBER_LABEL + "=" + user))
                                 .stream())
-                        .min(Comparator.naturalOrder())
                         .orElse(ProjectRole.VIEWER);
     }
 
@@ -91,13 +97,7 @@ public record Members(ApiClient api, String project) {
     public void set(String name, ProjectRole role) {
         String user = changeable(name);
         List<JsonNode> present = bindings();
-        if (present.stream().filter(binding -> !userOf(binding).equals(user)).count() >= ProjectRole.MAX_MEMBERS) {
-            throw LoginErrors.error(
-                    LoginErrors.LIMIT,
-                    "Project '" + project + "' already has " + ProjectRole.MAX_MEMBERS
-                            + " members, which is the limit.",
-                    "statemesh members remove USER");
-        }
+        requireRoomFor(user, present);
         // A binding's role is immutable. The new binding comes first, so that owners can change their own role.
         String wanted = "statemesh-" + role.word() + "-" + user;
         UserObjects.create(api, collection(), binding(wanted, user, role));
@@ -105,6 +105,35 @@ public record Members(ApiClient api, String project) {
                 .filter(binding ->
                         userOf(binding).equals(user) && !nameOf(binding).equals(wanted))
                 .toList());
+    }
+
+    /** Returns the user's role as a member, if they have one. Throws if {@link #set} would refuse them. */
+    public Optional<ProjectRole> check(String name) {
+        String user = changeable(name);
+        List<JsonNode> present = bindings();
+        requireRoomFor(user, present);
+        return strongestRole(present.stream().filter(binding -> userOf(binding).equals(user)));
+    }
+
+    /** Returns the role that {@link #remove} would end, and throws if that would be refused. */
+    public ProjectRole require(String name) {
+        return strongestRole(bindingsOf(name).stream()).orElse(ProjectRole.VIEWER);
+    }
+
+    private void requireRoomFor(String user, List<JsonNode> present) {
+        if (present.stream().filter(binding -> !userOf(binding).equals(user)).count() >= ProjectRole.MAX_MEMBERS) {
+            throw LoginErrors.error(
+                    LoginErrors.LIMIT,
+                    "Project '" + project + "' already has " + ProjectRole.MAX_MEMBERS
+                            + " members, which is the limit.",
+                    "statemesh members remove USER");
+        }
+    }
+
+    private static Optional<ProjectRole> strongestRole(Stream<JsonNode> bindings) {
+        return bindings.flatMap(binding ->
+                        ProjectRole.ofClusterRole(binding.at("/roleRef/name").asText()).stream())
+                .min(Comparator.naturalOrder());
     }
 
     public void remove(String name) {

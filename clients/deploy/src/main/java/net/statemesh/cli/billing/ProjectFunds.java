@@ -18,17 +18,11 @@ public record ProjectFunds(JsonNode account) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final long HELD_PERIODS = 2;
 
-    /** Returns empty if the zone is not billed, the project does not exist, or the account cannot be read. */
-    public static Optional<ProjectFunds> find(ApiClient api, String project) {
-        try {
-            return read(api, project);
-        } catch (StateMeshException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** Like {@link #find}, but throws if there may be an account that cannot be read. */
-    static Optional<ProjectFunds> read(ApiClient api, String project) {
+    /**
+     * Returns empty if the zone is not billed or the project does not exist. Throws if there may be an account that
+     * cannot be read.
+     */
+    public static Optional<ProjectFunds> read(ApiClient api, String project) {
         try (BillingApi billing = BillingApi.require(api)) {
             return Optional.of(billing.get("/v1/projects/" + project, TIMEOUT))
                     .filter(account -> !account.path("deleted").asBoolean())
@@ -55,7 +49,7 @@ public record ProjectFunds(JsonNode account) {
 
     /** Says how long the balance lasts at this cost, while the wallet's other projects go on spending. */
     public String lasts(long hourlyMicros) {
-        long others = Math.max(0, micros("walletHourly") - micros("hourly"));
+        long others = withOtherProjects(0);
         long share = others == 0
                 ? micros("available")
                 : (long) ((double) micros("available") * hourlyMicros / (hourlyMicros + others));
@@ -112,8 +106,21 @@ public record ProjectFunds(JsonNode account) {
                         || HourlyLimits.isNearlyReached(micros("walletLimit"), micros("walletHourly")));
     }
 
+    /** Says what the wallet's hourly limit must be, if it does not cover this cost and that of its other projects. */
+    Optional<String> walletLimitShortfall(long hourlyMicros) {
+        long total = withOtherProjects(hourlyMicros);
+        return !account.hasNonNull("walletLimitMicros") || total <= micros("walletLimit")
+                ? Optional.empty()
+                : Optional.of("The wallet's hourly limit is " + Amounts.format(micros("walletLimit"))
+                        + ", and the project runs only if it is at least " + Amounts.format(total) + ".");
+    }
+
+    private long withOtherProjects(long hourlyMicros) {
+        return Math.max(0, micros("walletHourly") - micros("hourly")) + hourlyMicros;
+    }
+
     private Optional<String> walletLimitWarning(long hourlyMicros) {
-        long total = Math.max(0, micros("walletHourly") - micros("hourly")) + hourlyMicros;
+        long total = withOtherProjects(hourlyMicros);
         return !account.hasNonNull("walletLimitMicros") || !HourlyLimits.isNearlyReached(micros("walletLimit"), total)
                 ? Optional.empty()
                 : Optional.of(

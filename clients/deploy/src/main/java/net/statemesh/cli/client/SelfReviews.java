@@ -41,9 +41,18 @@ public record SelfReviews(ApiClient api) {
      * name any object.
      */
     public boolean may(String verb, String resource, String project, String name) {
+        return may(verb, ApiGroup.GROUP, resource, project, name);
+    }
+
+    /** Whether the caller may change a project's members, as its owners and administrators may. */
+    public boolean mayGrantRoles(String project) {
+        return may("create", "rbac.authorization.k8s.io", "rolebindings", project, "");
+    }
+
+    private boolean may(String verb, String group, String resource, String project, String name) {
         ObjectNode review = object(AUTHORIZATION, "SelfSubjectAccessReview");
         review.withObject("/spec/resourceAttributes")
-                .put("group", ApiGroup.GROUP)
+                .put("group", group)
                 .put("resource", resource)
                 .put("verb", verb)
                 .put("namespace", project)
