@@ -58,13 +58,19 @@ export interface Account {
   limitMicros: bigint | null;
   /** Null unless the hourly limit of the project's own wallet applies. */
   walletLimitMicros: bigint | null;
+  /** The hourly limit that covers this project and the wallet's other projects. */
+  neededWalletLimitMicros: bigint;
+  /** Whether the charges of the last period, including traffic, exceeded the wallet's limit. */
+  overWalletLimit: boolean;
+  deleted?: boolean;
   linkChallenge: string;
 }
 
 export interface WalletSummary {
   wallet: string;
   tokenMicros: bigint;
-  availableMicros: bigint;
+  /** What is neither held nor on its way out. A project's account has the same amount as `availableMicros`. */
+  freeMicros: bigint;
   heldMicros: bigint;
   spentMicros: bigint;
   withdrawingMicros: bigint;

@@ -17,6 +17,7 @@ import { Databases } from "../pages/databases/Databases";
 import { MachinePage } from "../pages/machines/MachinePage";
 import { Machines } from "../pages/machines/Machines";
 import { Billing } from "../pages/money/Billing";
+import { DeletedProject } from "../pages/money/DeletedProject";
 import { Earnings } from "../pages/money/Earnings";
 import { StatementPage } from "../pages/money/Statement";
 import { WalletPage } from "../pages/money/WalletPage";
@@ -69,7 +70,7 @@ export function Routes({ place, zone, session, projects }: Props) {
     <Loaded from={projects}>
       {({ items }) => {
         const project = items.find(({ metadata }) => metadata.name === first);
-        if (!project) return <NotFound what="project" />;
+        if (!project) return <DeletedProject zone={zone} name={first} path={place.path.slice(2)} />;
         const suspension = project.spec?.suspension;
         return (
           <>
@@ -92,7 +93,8 @@ function ProjectRoutes({ scope, path: [section = "apps", name, tab] }: { scope: 
   if (section === "databases" && name) return <DatabasePage key={name} scope={scope} name={name} tab={tab} />;
   if (section === "vms" && name) return <MachinePage scope={scope} name={name} />;
   if (section === "buckets" && name) return <BucketPage scope={scope} name={name} />;
-  if (section === "billing" && name) return <StatementPage scope={scope} name={name} />;
+  if (section === "billing" && name)
+    return <StatementPage zone={scope.zone} project={scope.name} owner={scope.project.spec.owner} name={name} />;
   const Section = SECTIONS.get(section);
   return Section ? <Section scope={scope} /> : <NotFound what="page" back={["Applications", link("projects", scope.name)]} />;
 }

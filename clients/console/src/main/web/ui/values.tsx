@@ -14,7 +14,7 @@ const TONES = {
   good: "Serving Ready Running Healthy Funded Elected Bound Live Complete Succeeded Passed",
   busy: "Building Restoring Deploying Pending Starting Stopping RollingOut Certifying Importing Restoring Filling Deleting Terminating New FundsArrived",
   warn: "Warning Degraded NotReady Waiting FundsLow PausePending Outranked NoFunds Cordoned TooFewProofs BalanceTooLow RolledBack",
-  bad: "Failed CrashLooping Unavailable Suspended OutOfFunds SpendLimitReached Jailed Offline Refused Reverted Failing",
+  bad: "Failed CrashLooping Unavailable Suspended OutOfFunds SpendLimitReached WalletLimitReached NoWalletLimit Jailed Offline Refused Revoked Reverted Failing",
 };
 
 /** A state as a coloured word. An object that the zone has not looked at yet is pending. */

@@ -41,11 +41,11 @@ export const fund = (signer: Signer, kind: "deposit" | "move", summary: WalletSu
 
 export const claim = (wallet: string) => request<{ paidMicros: bigint }>("POST", "/market/payments", { kind: "claim", wallet });
 
-/** Makes the wallet pay for a project. */
-export async function linkWallet(signer: Signer, project: string): Promise<void> {
+/** Has the wallet sign that it pays for a project. The signature is valid for one link. */
+export async function consent(signer: Signer, project: string): Promise<{ wallet: string; signature: string }> {
   const { zone, linkChallenge } = await request<Account>("GET", accountPath(project));
   const signature = await signer.signText(`I pay for the project ${project} in the StateMesh zone ${zone}.\nChallenge: ${linkChallenge}`);
-  await request("POST", accountPath(project, "wallet"), { wallet: signer.address, signature });
+  return { wallet: signer.address, signature };
 }
 
 /** Starts a transfer through the bridge, and returns the hash of the transaction that identifies it. */

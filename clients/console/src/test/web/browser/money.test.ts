@@ -16,6 +16,9 @@ scenario("the customer is billed, and an operator claims the earnings", async (s
     await customer.row(/shop.*CPU/).waitFor({ timeout: 4 * MINUTES });
     await customer.submit("Spend limit", { "Dollars per calendar month": "15" });
     await customer.sees("Limit $15.00");
+    await customer.press("Spend limit");
+    equal(await customer.page.getByLabel("Dollars per calendar month").inputValue(), "15");
+    await customer.press("Cancel");
     await customer.inspect("billing");
     await customer.go(`/projects/${project}/apps/shop/metrics`);
     await customer.page.getByRole("img", { name: /Memory, with a peak/ }).waitFor();
@@ -34,6 +37,7 @@ scenario("the customer is billed, and an operator claims the earnings", async (s
     await customer.submit("Bridge in", { "Amount in dollars": "7" });
     await customer.sees(/deposit-\d+ is paid/, 2 * MINUTES);
     await customer.figure("Available").getByText("$26.99").waitFor();
+    await customer.row(/withdrawal-\d+.*\$10\.00/).waitFor();
     await customer.inspect("wallet");
   });
 

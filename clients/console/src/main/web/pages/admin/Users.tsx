@@ -46,7 +46,8 @@ const actions = ({ name, expires }: User) => (
     )}
     <FormButton label="Revoke" title={`Revoke ${name}?`} tone="danger" submit="Revoke user" work={() => revoke(name)}>
       <p>
-        Their logins and the tokens that are recorded as theirs stop working, and they cannot sign in again. Their projects keep running.
+        Their logins and the tokens that are recorded as theirs stop working, their Git connections are suspended, and they cannot sign in
+        again. Their projects keep running.
       </p>
     </FormButton>
   </>
@@ -64,7 +65,6 @@ export function Users() {
     >
       <NameField maxLength={63} />
       <DaysField usual={365} />
-      <p class="muted">The user gets access to every project that already has an owner or a member of this name.</p>
     </IssueButton>
   );
   return (

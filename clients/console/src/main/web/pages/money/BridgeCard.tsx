@@ -2,7 +2,7 @@
 import type { Bridge, WalletSummary } from "../../api/types";
 import type { Fields } from "../../core/deploy";
 import { duration } from "../../core/format";
-import { dollars } from "../../core/money";
+import { cents, dollars } from "../../core/money";
 import { link, pathOf } from "../../core/route";
 import { go } from "../../shell/location";
 import { FormButton } from "../../ui/actions";
@@ -10,20 +10,35 @@ import { Loaded, Notice } from "../../ui/feedback";
 import { AmountField, SelectField } from "../../ui/fields";
 import { usePoll } from "../../ui/hooks";
 import { Card, Facts } from "../../ui/layout";
-import { Copyable } from "../../ui/values";
+import { Table } from "../../ui/Table";
+import { Copyable, Money, Status } from "../../ui/values";
 import { connect } from "../../wallet/choice";
 import { amountOf, startTransfer } from "../../wallet/payments";
 import { Terms } from "./Deposit";
 import { WalletChoice } from "./WalletChoice";
 
+interface Holdings {
+  foreignMicros: bigint;
+  transfers: { id: string; direction: "deposit" | "withdrawal"; amountMicros: bigint; paid: boolean }[];
+}
+
+const ADVICE: Record<string, string> = {
+  complete: "",
+  unknown:
+    "If your wallet shows the transaction as pending, wait for it. If it has failed or the wallet does not know it, nothing was sent.",
+};
+
 function Progress({ hash }: { hash: string }) {
-  const transfer = usePoll<{ stage: string; text: string }>(pathOf("market", "transfers", hash), 2000);
+  const transfer = usePoll<{ stage: string; text: string; amountMicros?: bigint }>(pathOf("market", "transfers", hash), 2000);
   return (
     <Loaded from={transfer}>
-      {({ stage, text }) => (
+      {({ stage, text, amountMicros }) => (
         <Notice tone={stage === "complete" ? "good" : ""}>
           <strong role="status">{text}</strong>
-          {stage !== "complete" && <p>It continues if you close this page. Do not send it again.</p>}
+          <p>
+            {amountMicros !== undefined && `The amount is ${dollars(amountMicros)}. `}
+            {ADVICE[stage] ?? "It continues if you close this page. Do not send it again."}
+          </p>
           <Copyable text={hash} label="transaction hash" />
         </Notice>
       )}
@@ -31,8 +46,24 @@ function Progress({ hash }: { hash: string }) {
   );
 }
 
-function Actions({ bridge, summary }: { bridge: Bridge; summary: WalletSummary }) {
+const Transfers = ({ transfers }: Pick<Holdings, "transfers">) => (
+  <Table
+    label="transfers"
+    rows={transfers}
+    id={(row) => row.id}
+    columns={[
+      { title: "Transfer", cell: (row) => row.id },
+      { title: "Direction", cell: (row) => (row.direction === "deposit" ? "In" : "Out") },
+      { title: "Amount", kind: "number", cell: (row) => <Money micros={row.amountMicros} /> },
+      { title: "Status", cell: (row) => <Status value={row.paid ? "Complete" : "Pending"} /> },
+    ]}
+    empty={<p class="muted">This wallet has sent no transfers recently.</p>}
+  />
+);
+
+function Actions({ bridge, summary, holdings }: { bridge: Bridge; summary: WalletSummary; holdings?: Holdings }) {
   const range = `From ${dollars(bridge.limits.minimumMicros)} to ${dollars(bridge.limits.perTransferMicros)}.`;
+  const [here, there] = [`You have ${cents(summary.tokenMicros)}.`, holdings ? `You have ${cents(holdings.foreignMicros)} there.` : ""];
   // The hash goes into the URL, so that a reload keeps following the transfer.
   async function start({ kind = "out", amount }: Fields) {
     const checked = amountOf(amount);
@@ -42,11 +73,11 @@ function Actions({ bridge, summary }: { bridge: Bridge; summary: WalletSummary }
     <>
       <FormButton label="Bridge out" title={`Send to chain ${bridge.foreign.chainId}`} submit="Sign and send" work={start}>
         <WalletChoice />
-        <AmountField hint={`${range} The tokens leave your wallet, not your billing balance, and arrive at the same address.`} />
+        <AmountField hint={`${range} ${here} The tokens leave your wallet, not your billing balance, and arrive at the same address.`} />
       </FormButton>
       <FormButton label="Bridge in" title={`Receive from chain ${bridge.foreign.chainId}`} submit="Approve and send" work={start}>
         <WalletChoice />
-        <AmountField hint={`${range} Your wallet sends an approval and a deposit, which cost gas on that chain.`} />
+        <AmountField hint={`${range} ${there} Your wallet sends an approval and a deposit, which cost gas on that chain.`} />
         <SelectField
           label="Credit to"
           name="kind"
@@ -63,8 +94,12 @@ function Actions({ bridge, summary }: { bridge: Bridge; summary: WalletSummary }
 
 export function BridgeCard({ summary, transfer }: { summary: WalletSummary; transfer: string | null }) {
   const bridge = usePoll<Bridge>("/market/bridge", 10_000);
+  const holdings = usePoll<Holdings>(bridge.data?.enabled ? pathOf("market", "bridge", summary.wallet) : undefined, 15_000);
   return (
-    <Card title="Bridge" actions={bridge.data?.enabled && !bridge.data.paused && <Actions bridge={bridge.data} summary={summary} />}>
+    <Card
+      title="Bridge"
+      actions={bridge.data?.enabled && !bridge.data.paused && <Actions bridge={bridge.data} summary={summary} holdings={holdings.data} />}
+    >
       {transfer && <Progress hash={transfer} />}
       <Loaded from={bridge}>
         {({ enabled, paused, foreign, limits, threshold, attesters }) =>
@@ -77,6 +112,7 @@ export function BridgeCard({ summary, transfer }: { summary: WalletSummary; tran
                 ],
                 ["Other chain", `Chain ${foreign.chainId}`],
                 ["Token there", <Copyable text={foreign.token} label="token's address" />],
+                ["Your tokens there", holdings.data && <Money micros={holdings.data.foreignMicros} />],
                 ["Delay", `Transfers above ${dollars(limits.largeMicros)} wait for ${duration(limits.delaySeconds)}.`],
                 ["Risk", "The contracts have had no outside audit."],
               ]}
@@ -86,6 +122,7 @@ export function BridgeCard({ summary, transfer }: { summary: WalletSummary; tran
           )
         }
       </Loaded>
+      {bridge.data?.enabled && <Loaded from={holdings}>{({ transfers }) => <Transfers transfers={transfers} />}</Loaded>}
     </Card>
   );
 }

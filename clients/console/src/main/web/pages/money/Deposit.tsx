@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { useEffect, useState } from "preact/hooks";
 import { request } from "../../api/http";
 import type { Account, WalletSummary } from "../../api/types";
 import { dollars, parseDollars } from "../../core/money";
@@ -9,11 +8,13 @@ import { DialogButton, Form } from "../../ui/actions";
 import { download } from "../../ui/download";
 import { Loaded, Notice, ProblemView } from "../../ui/feedback";
 import { AmountField } from "../../ui/fields";
-import { useAction, usePoll, useStore } from "../../ui/hooks";
+import { usePoll } from "../../ui/hooks";
 import { Facts } from "../../ui/layout";
 import { Money, Name } from "../../ui/values";
-import { chosenWallet, connect } from "../../wallet/choice";
-import { accountPath, amountOf, fund, limitAfter, linkWallet } from "../../wallet/payments";
+import { useAddress } from "../../wallet/address";
+import { connect } from "../../wallet/choice";
+import { accountPath, amountOf, consent, fund, limitAfter } from "../../wallet/payments";
+import { LinkForm } from "./Payer";
 import { WalletChoice } from "./WalletChoice";
 
 export const walletPath = (address: string) => pathOf("market", "wallets", address);
@@ -49,22 +50,33 @@ interface Props {
 }
 
 function Deposit({ wallet, linkTo, close }: Props & { close: () => void }) {
-  const [address, setAddress] = useState(wallet);
-  const { problem, run } = useAction();
-  useEffect(() => {
-    if (!wallet) void run(async () => setAddress((await connect()).address));
-  }, [useStore(chosenWallet)]);
+  const { address, problem } = useAddress(wallet);
   const summary = usePoll<WalletSummary>(address && walletPath(address));
 
-  // The link comes first, so that an attempt after a refused signature never repeats a deposit.
+  // Both signatures come first, so that a refused one neither repeats a deposit nor links an empty wallet.
   async function deposit(typed?: string) {
     const amount = amountOf(typed);
     const signer = await connect(address);
-    if (linkTo && (await request<Account>("GET", accountPath(linkTo))).wallet !== address) await linkWallet(signer, linkTo);
+    const isLinked = !linkTo || (await request<Account>("GET", accountPath(linkTo))).wallet === address;
+    const signed = !isLinked && (await consent(signer, linkTo));
     const [micros, current] = [parseDollars(amount) ?? 0n, await request<WalletSummary>("GET", walletPath(signer.address))];
     await fund(signer, "deposit", current, micros);
+    if (signed) await request("POST", accountPath(linkTo, "wallet"), signed);
     const limit = `The zone can charge at most ${dollars(limitAfter(current, micros))} per hour.`;
     return `Deposited $${amount}. It appears in the balance in a few seconds. ${limit}`;
+  }
+
+  // A wallet that was funded through the bridge has nothing to deposit, and only needs the link.
+  if (linkTo && address && summary.data?.tokenMicros === 0n && summary.data.freeMicros > 0n) {
+    return (
+      <div class="stack">
+        <p>
+          This wallet already has <Money micros={summary.data.freeMicros} /> in its billing balance, which can pay for the project.
+        </p>
+        <WalletChoice />
+        <LinkForm project={linkTo} wallet={address} close={close} />
+      </div>
+    );
   }
 
   return (
@@ -87,7 +99,7 @@ function Deposit({ wallet, linkTo, close }: Props & { close: () => void }) {
                 <Notice>
                   <p>
                     This wallet has no stablecoins on the zone's chain. <a href={link("wallet")}>Bring some through the bridge</a>, or have
-                    them sent to your address.
+                    them sent to your address.{linkTo && " Then return here, and choose Add funds again."}
                   </p>
                 </Notice>
               )}
@@ -100,8 +112,8 @@ function Deposit({ wallet, linkTo, close }: Props & { close: () => void }) {
   );
 }
 
-export const DepositButton = (props: Props) => (
-  <DialogButton label="Add funds" title="Add funds" tone="primary">
+export const DepositButton = ({ isMain = true, ...props }: Props & { isMain?: boolean }) => (
+  <DialogButton label="Add funds" title="Add funds" tone={isMain ? "primary" : ""}>
     {(close) => <Deposit {...props} close={close} />}
   </DialogButton>
 );

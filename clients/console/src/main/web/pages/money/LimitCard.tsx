@@ -5,15 +5,36 @@ import { limitWarning } from "../../core/funds";
 import { cents, dollars } from "../../core/money";
 import { FormButton } from "../../ui/actions";
 import { Notice } from "../../ui/feedback";
-import { AmountField } from "../../ui/fields";
 import { Card, Facts } from "../../ui/layout";
 import { connect } from "../../wallet/choice";
 import { amountOf, fund, limitAfter, pay } from "../../wallet/payments";
+import { PresetField } from "./PresetField";
 import { WalletChoice } from "./WalletChoice";
+
+interface LimitProps {
+  label: string;
+  tone?: "primary";
+  wallet: string;
+  proposedMicros: bigint | null;
+}
+
+export function HourlyLimitButton({ label, tone, wallet, proposedMicros }: LimitProps) {
+  const save = async (amount?: string) => pay(await connect(wallet), "limit", amountOf(amount)).then(() => "The limit was saved.");
+  return (
+    <FormButton label={label} tone={tone} title="Limit what the zone can charge" submit="Sign and save" work={({ amount }) => save(amount)}>
+      <WalletChoice />
+      <PresetField
+        label="Dollars per hour"
+        micros={proposedMicros}
+        required
+        hint="The limit applies to all projects of the wallet together, including their traffic."
+      />
+    </FormButton>
+  );
+}
 
 function Actions({ summary }: { summary: WalletSummary }) {
   const { wallet, movableMicros, movingMicros } = summary;
-  const setLimit = async (amount?: string) => pay(await connect(wallet), "limit", amountOf(amount)).then(() => "The limit was saved.");
   const move = async () =>
     fund(await connect(wallet), "move", summary, movableMicros).then(() => "The zone moves your balance after its next settlement.");
   return (
@@ -27,10 +48,7 @@ function Actions({ summary }: { summary: WalletSummary }) {
           <WalletChoice />
         </FormButton>
       )}
-      <FormButton label="Set limit" title="Limit what the zone can charge" submit="Sign and save" work={({ amount }) => setLimit(amount)}>
-        <WalletChoice />
-        <AmountField label="Dollars per hour" hint="The limit applies to all projects of the wallet together, including their traffic." />
-      </FormButton>
+      <HourlyLimitButton label="Set limit" wallet={wallet} proposedMicros={summary.hourlyLimitMicros} />
     </>
   );
 }

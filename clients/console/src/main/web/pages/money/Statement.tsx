@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { useState } from "preact/hooks";
+import type { Zone } from "../../api/types";
 import { acrossNodes, lineKey, meterName, month, monthOf, type StatementLine, usage } from "../../core/bill";
 import { apportion, dollars, price, sum } from "../../core/money";
 import { link } from "../../core/route";
-import type { Scope } from "../../shell/scope";
 import { Loaded } from "../../ui/feedback";
 import { Select } from "../../ui/fields";
 import { usePoll, useStore } from "../../ui/hooks";
@@ -95,8 +95,8 @@ export function Statement({ project }: { project: string }) {
   );
 }
 
-export function StatementPage({ scope, name }: { scope: Scope; name: string }) {
-  const parent: [string, string] = ["Billing", link("projects", scope.name, "billing")];
+export function StatementPage({ zone, project, owner, name }: { zone: Zone; project: string; owner?: string; name: string }) {
+  const parent: [string, string] = ["Billing", link("projects", project, "billing")];
   const period = monthOf(name);
   if (!period) return <NotFound what="statement" back={parent} />;
   const { label, from, to } = period;
@@ -113,14 +113,14 @@ export function StatementPage({ scope, name }: { scope: Scope; name: string }) {
     <Page title={`Statement for ${label}`} parent={parent} about="Amounts are in US dollars. This is not a tax invoice." actions={actions}>
       <Facts
         items={[
-          ["Project", scope.name],
-          ["Owner", scope.project.spec.owner],
-          ["Zone", `${scope.zone.name} (${scope.zone.url})`],
+          ["Project", project],
+          ["Owner", owner],
+          ["Zone", `${zone.name} (${zone.url})`],
           ["Period", `${day(Date.parse(from))} to ${day(Date.parse(to) - 1)} (UTC)`],
           ["Issued", `${day(Date.now())}${Date.now() < Date.parse(to) ? ", before the month has ended" : ""}`],
         ]}
       />
-      <Charges project={scope.name} from={from} to={to} whole />
+      <Charges project={project} from={from} to={to} whole />
     </Page>
   );
 }

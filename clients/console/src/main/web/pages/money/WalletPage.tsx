@@ -20,7 +20,7 @@ import { WalletChoice } from "./WalletChoice";
 
 function Withdraw({ wallet, withdrawableMicros }: WalletSummary) {
   async function withdraw(typed = "") {
-    const amount = typed.trim() === "all" ? plainDollars(withdrawableMicros) : amountOf(typed);
+    const amount = typed.trim().toLowerCase() === "all" ? plainDollars(withdrawableMicros) : amountOf(typed);
     await pay(await connect(wallet), "withdraw", amount);
     return `Requested $${amount}. The zone pays it when the current billing period is settled.`;
   }
@@ -71,7 +71,7 @@ export function WalletPage({ zone, session, transfer }: { zone: Zone; session: S
                 ["In your wallet", <Money micros={loaded.tokenMicros} />, "Stablecoins on the chain"],
                 [
                   "Available",
-                  <Money micros={loaded.availableMicros} />,
+                  <Money micros={loaded.freeMicros} />,
                   loaded.withdrawingMicros > 0n
                     ? ["Withdrawing ", <Money micros={loaded.withdrawingMicros} />]
                     : "Billing balance in this zone",

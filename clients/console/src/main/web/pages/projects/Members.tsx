@@ -8,12 +8,14 @@ import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
 import { FormButton } from "../../ui/actions";
 import { DeletionButton } from "../../ui/deletion";
+import { DeleteButton, DialogButton } from "../../ui/actions";
 import { Empty, Loaded } from "../../ui/feedback";
 import { Field } from "../../ui/fields";
 import { usePoll } from "../../ui/hooks";
 import { Card, Page } from "../../ui/layout";
+import { OperationButton, OperationForm } from "../../ui/operations";
 import { Table } from "../../ui/Table";
-import { Name } from "../../ui/values";
+import { Name, Status } from "../../ui/values";
 import { Invitations } from "./Invitations";
 import { RoleField } from "./RoleField";
 
@@ -21,27 +23,68 @@ interface Member {
   user: string;
   role: string;
   primary: boolean;
+  revoked: boolean;
 }
 
 export function Members({ scope }: { scope: Scope }) {
-  const path = (...user: string[]) => pathOf("projects", scope.name, "members", ...user);
-  const members = usePoll<{ items: Member[] }>(path());
-  const setRole = (user = "", role = "") => request("PUT", path(user.trim()), { role }).then(() => `${user} now has the role ${role}.`);
+  const project = scope.name;
+  const members = usePoll<{ items: Member[] }>(pathOf("projects", project, "members"));
   const actions = ({ user, role: current }: Member) => (
     <>
-      <FormButton label="Edit" title={`Change the role of ${user}`} submit="Save" work={({ role }) => setRole(user, role)}>
+      <OperationButton
+        label="Edit"
+        title={`Change the role of ${user}`}
+        project={project}
+        operation="change-role"
+        input={({ role }) => ({ user, role })}
+        submit="Save"
+        confirmation={`The role of ${user} was saved.`}
+      >
         <RoleField current={current} />
-      </FormButton>
-      <FormButton label="Remove" title={`Remove ${user}?`} tone="danger" submit="Remove member" work={() => request("DELETE", path(user))}>
-        <p>They lose access to this project. Replace any Secrets and keys that they have seen.</p>
-      </FormButton>
+      </OperationButton>
+      <OperationButton
+        label="Remove"
+        title={`Remove ${user}?`}
+        project={project}
+        operation="remove-member"
+        input={() => ({ user })}
+        tone="danger"
+        submit="Remove member"
+        confirmation={`${user} was removed.`}
+      />
     </>
   );
+  const userField = <Field label="User name or wallet address" name="user" required />;
   const add = (
-    <FormButton label="Add member" title="Add a member" tone="primary" submit="Add" work={({ user, role }) => setRole(user, role)}>
-      <Field label="User name or wallet address" name="user" required />
-      <RoleField />
-    </FormButton>
+    <DialogButton label="Add member" title="Add a member" tone="primary">
+      {(close) => (
+        <OperationForm
+          project={project}
+          operation="add-member"
+          input={({ user, role }) => ({ user: user?.trim(), role })}
+          submit="Add"
+          confirmation="The member was added."
+          close={close}
+        >
+          {userField}
+          <RoleField />
+        </OperationForm>
+      )}
+    </DialogButton>
+  );
+  const replace = (
+    <OperationButton
+      label="Replace"
+      title="Replace the primary owner"
+      project={project}
+      operation="replace-owner"
+      input={({ user }) => ({ user: user?.trim() })}
+      tone="danger"
+      submit="Replace owner"
+      confirmation="The primary owner was replaced."
+    >
+      {userField}
+    </OperationButton>
   );
   const own = members.data?.items.find(({ user, primary }) => user === login.value.session?.user && !primary);
   return (
@@ -54,9 +97,13 @@ export function Members({ scope }: { scope: Scope }) {
             id={(row) => row.user}
             text={(row) => row.user}
             columns={[
-              { title: "User", cell: (row) => <Name value={row.user} /> },
+              { title: "User", cell: (row) => [<Name value={row.user} />, " ", row.revoked && <Status value="Revoked" />] },
               { title: "Role", kind: "words", cell: (row) => (row.primary ? "Primary owner" : words(row.role)) },
-              { title: "Actions", kind: "actions", cell: (row) => scope.isOwner && !row.primary && actions(row) },
+              {
+                title: "Actions",
+                kind: "actions",
+                cell: (row) => (row.primary ? scope.project.role === "administrator" && replace : scope.isOwner && actions(row)),
+              },
             ]}
             empty={
               <Empty icon="members" title="No members">
@@ -71,15 +118,17 @@ export function Members({ scope }: { scope: Scope }) {
         <Card title="Leave the project">
           <div class="row">
             <p class="muted grow">What you have created stays in the project.</p>
-            <FormButton
+            <OperationButton
               label="Leave"
-              title={`Leave ${scope.name}?`}
+              title={`Leave ${project}?`}
+              project={project}
+              operation="remove-member"
+              input={() => ({ user: own.user })}
               tone="danger"
               submit="Leave project"
-              work={() => request("DELETE", path(own.user)).then(() => go(link()))}
-            >
-              <p>You lose access at once. Only an owner can add you again.</p>
-            </FormButton>
+              confirmation={`You have left ${project}.`}
+              done={() => go(link())}
+            />
           </div>
         </Card>
       )}

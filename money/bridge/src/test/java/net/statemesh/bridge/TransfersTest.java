@@ -16,6 +16,7 @@ import net.statemesh.bridge.route.Deployment;
 import net.statemesh.bridge.route.Direction;
 import net.statemesh.bridge.route.Route;
 import net.statemesh.bridge.route.Sending;
+import net.statemesh.bridge.route.Transfer;
 import net.statemesh.bridge.route.TransferId;
 import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
@@ -48,6 +49,17 @@ class TransfersTest {
         world.relay(DEPOSIT);
         assertThat(LongStream.range(0, 5).mapToObj(id -> stage(DEPOSIT, id)))
                 .containsExactly(Stage.DELAYED, Stage.COMPLETE, Stage.CAPPED, Stage.COMPLETE, Stage.UNKNOWN);
+    }
+
+    @Test
+    void anAccountFindsItsOwnTransfers() {
+        LongStream.of(100, 5).forEach(world::deposit);
+        long head = bridge.foreign().block().number();
+
+        assertThat(bridge.vault().sentBy(GUARDIAN.address(), 0, head))
+                .extracting(Transfer::amountMicros)
+                .containsExactly(100L, 5L);
+        assertThat(bridge.vault().sentBy(Address.ZERO, 0, head)).isEmpty();
     }
 
     @Test

@@ -71,6 +71,7 @@ public final class Market {
             case "GET towers" -> limited(reads, election);
             case "GET blocks" -> limited(reads, blocks);
             case "GET bridge" -> limited(reads, bridge);
+            case "GET bridge/ID" -> limited(payments, () -> transfers.ofWallet(Fields.address("wallet", id)));
             case "GET reputation" -> limited(reads, reputations::all);
             case "GET reputation/ID" -> limited(reads, () -> reputations.of(id));
             case "GET towers/ID" -> limited(reads, () -> towers.growth(Fields.address("operator", id)));

@@ -5,11 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import net.statemesh.api.error.StateMeshException;
 import net.statemesh.bridge.BridgeErrors;
 import net.statemesh.bridge.relay.Delivery;
 import net.statemesh.bridge.relay.HttpAttesters;
@@ -23,6 +26,7 @@ import net.statemesh.bridge.route.TransferCalls;
 import net.statemesh.bridge.route.TransferId;
 import net.statemesh.bridge.service.DevBridge;
 import net.statemesh.bridge.service.ProviderRpc;
+import net.statemesh.evm.type.Address;
 import net.statemesh.evm.type.Word;
 import net.statemesh.payments.PaymentErrors;
 import net.statemesh.payments.contract.Pot;
@@ -39,6 +43,11 @@ final class Transfers {
      * server.
      */
     private static final String FOREIGN_RPC = "bridge/foreign-rpc";
+
+    /** Providers limit the range of a log query, so it is repeated with these numbers of blocks until one is accepted. */
+    private static final List<Long> SEARCHED_BLOCKS = List.of(10_000_000L, 100_000L, 10_000L, 1_000L);
+
+    private static final int MAX_LISTED = 10;
 
     private record Provider(String url, Chain chain) {}
 
@@ -84,6 +93,39 @@ final class Transfers {
             }
             default -> throw Fields.invalid("kind", payment.kind(), "it must be toWallet, toBalance or out");
         };
+    }
+
+    /** A wallet's balance on the other chain, and its newest transfers in each direction. */
+    JsonNode ofWallet(Address wallet) {
+        Bridge bridge = bridge();
+        BigInteger scale = bridge.vault().contract().view("scale").asWord().toBigInteger();
+        ObjectNode result = Json.object()
+                .put("foreignMicros", bridge.vault().token().balance(wallet).divide(scale));
+        ArrayNode transfers = result.putArray("transfers");
+        for (Direction direction : Direction.values()) {
+            recent(bridge.source(direction), wallet).reversed().stream()
+                    .limit(MAX_LISTED)
+                    .forEach(transfer -> transfers
+                            .addObject()
+                            .put("id", new TransferId(direction, transfer.id()).toString())
+                            .put("direction", direction.name().toLowerCase(Locale.ROOT))
+                            .put("amountMicros", transfer.amountMicros())
+                            .put("paid", bridge.target(direction).nextIncomplete(transfer.id()) != transfer.id()));
+        }
+        return result;
+    }
+
+    private static List<Transfer> recent(Gateway source, Address wallet) {
+        long head = source.chain().block().number();
+        for (Iterator<Long> ranges = SEARCHED_BLOCKS.iterator(); ; ) {
+            try {
+                return source.sentBy(wallet, Math.max(0, head - ranges.next() + 1), head);
+            } catch (StateMeshException e) {
+                if (!ranges.hasNext()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** The stage of the transfer that a transaction has sent. */

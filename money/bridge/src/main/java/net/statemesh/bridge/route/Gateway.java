@@ -4,6 +4,7 @@ package net.statemesh.bridge.route;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import net.statemesh.client.ChainClient;
@@ -18,6 +19,7 @@ import net.statemesh.payments.evm.Call;
 import net.statemesh.payments.evm.Chain;
 import net.statemesh.payments.evm.Contract;
 import net.statemesh.payments.evm.Hex;
+import org.jspecify.annotations.Nullable;
 
 /** One end of a route, as one node reports it. */
 public record Gateway(Route.End end, Contract contract) {
@@ -122,11 +124,17 @@ public record Gateway(Route.End end, Contract contract) {
 
     /** The transfers that were sent in a range of blocks, including both ends. */
     public List<Transfer> sent(long fromBlock, long toBlock) {
-        return transfersIn(logs(List.of(SENT), fromBlock, toBlock));
+        return transfersIn(logs(List.of(List.of(SENT)), fromBlock, toBlock));
+    }
+
+    /** The transfers that one account has sent in a range of blocks, oldest first. */
+    public List<Transfer> sentBy(Address sender, long fromBlock, long toBlock) {
+        return transfersIn(
+                logs(Arrays.asList(List.of(SENT), null, List.of(sender.toWord().toString())), fromBlock, toBlock));
     }
 
     public List<Accepted> accepted(long fromBlock, long toBlock) {
-        return logs(ACCEPTED, fromBlock, toBlock)
+        return logs(List.of(ACCEPTED), fromBlock, toBlock)
                 .valueStream()
                 .map(Accepted::ofLog)
                 .toList();
@@ -147,7 +155,7 @@ public record Gateway(Route.End end, Contract contract) {
                 .toList();
     }
 
-    private JsonNode logs(List<String> events, long fromBlock, long toBlock) {
+    private JsonNode logs(List<? extends @Nullable List<String>> topics, long fromBlock, long toBlock) {
         return chain().request(
                         "eth_getLogs",
                         Map.of(
@@ -158,7 +166,7 @@ public record Gateway(Route.End end, Contract contract) {
                                 "toBlock",
                                 Hex.quantity(toBlock),
                                 "topics",
-                                List.of(events)));
+                                topics));
     }
 
     private Gateway on(Chain chain) {

@@ -268,6 +268,7 @@ public final class MemoryChain implements Rpc {
     private static boolean matches(JsonNode filter, JsonNode log) {
         return filter.path("address").equals(log.path("address"))
                 && IntStream.range(0, filter.path("topics").size())
+                        .filter(i -> !filter.path("topics").path(i).isNull())
                         .allMatch(i -> filter.path("topics")
                                 .path(i)
                                 .valueStream()
