@@ -115,7 +115,8 @@ public final class CostEstimate {
                         ? "The zone pays the project's "
                         : "Balance: " + Amounts.format(funds.balanceMicros()) + ", which lasts " + funds.lasts(hourly)
                                 + " at the project's ")
-                + Amounts.format(hourly) + " per hour." + limitNote(funds, hourly);
+                + Amounts.format(hourly) + " per hour."
+                + funds.walletLimitShortfall(hourly).map(" "::concat).orElseGet(() -> limitNote(funds, hourly));
     }
 
     private static String limitNote(ProjectFunds funds, long hourly) {
