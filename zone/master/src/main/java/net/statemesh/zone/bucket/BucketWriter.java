@@ -39,8 +39,9 @@ record BucketWriter(KubernetesClient client, EventRecorder events, Retention ret
 
     /** Completes the deletion of a closed bucket whose objects stay, on the given volume if the zone stores them. */
     void keep(Bucket bucket, @Nullable PersistentVolumeClaim claim) {
-        retention.keep(bucket, claim, null, null);
-        release(bucket);
+        Bucket confirmed = confirmDeletion(bucket);
+        retention.keep(confirmed, claim, null, null);
+        release(confirmed);
     }
 
     Bucket assignDataId(Bucket bucket, String id) {

@@ -278,13 +278,7 @@ final class ZoneBuckets {
             List<IssuedKey> keys = issueKeys(before);
             buckets.replaceAll(bucket ->
                     Treatment.of(bucket, before) == Treatment.CLOSE ? writer.confirmDeletion(bucket) : bucket);
-            // Data that a Bucket has is never erased.
-            List<DeletedBucket> erasing = deleted.stream()
-                    .filter(DeletedBucket::isErasing)
-                    .filter(each -> buckets.stream()
-                            .noneMatch(bucket ->
-                                    bucket.dataId().equals(each.bucket().dataId())))
-                    .toList();
+            List<DeletedBucket> erasing = toErase();
             ServerDeclaration wanted = ServerDeclaration.of(
                     host,
                     buckets,
@@ -322,6 +316,20 @@ final class ZoneBuckets {
                 settled = new Settled(server, after);
             }
             return isSettled ? POLL : SOON;
+        }
+
+        /** Data that a Bucket has is never erased. */
+        private List<DeletedBucket> toErase() {
+            Set<String> inUse = buckets.stream().map(Bucket::dataId).collect(Collectors.toSet());
+            List<DeletedBucket> erasing = new ArrayList<>();
+            for (DeletedBucket each : deleted) {
+                if (each.isErasing() && inUse.contains(each.bucket().dataId())) {
+                    writer.retention().forget(each.store());
+                } else if (each.isErasing()) {
+                    erasing.add(each);
+                }
+            }
+            return erasing;
         }
 
         private List<IssuedKey> issueKeys(ServerReport report) {
