@@ -2,7 +2,18 @@
 
 import { deepEqual, equal, throws } from "node:assert/strict";
 import { test } from "node:test";
-import { bytes, domainName, isWebUrl, quantity, relativeTime, requireDomain, short, shortDigests, shortImage, words } from "../../../main/web/core/format";
+import {
+  bytes,
+  domainName,
+  isWebUrl,
+  quantity,
+  relativeTime,
+  requireDomain,
+  short,
+  shortDigests,
+  shortImage,
+  words,
+} from "../../../main/web/core/format";
 import { asProblem, problemFrom } from "../../../main/web/core/problem";
 import { link, parseRoute, pathOf } from "../../../main/web/core/route";
 

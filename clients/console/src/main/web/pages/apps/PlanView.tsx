@@ -17,8 +17,7 @@ export const usePlan = (project: string, build: () => DeployRequest | undefined)
 
 function NoPrice({ billing, unpriced = [] }: { billing: boolean; unpriced?: string[] }) {
   if (!billing) return <p class="muted">No price applies, because this zone does not bill.</p>;
-  const cause =
-    unpriced.length > 0 ? `${unpriced.join(", ")} cannot be priced in advance` : "the plan has no application";
+  const cause = unpriced.length > 0 ? `${unpriced.join(", ")} cannot be priced in advance` : "the plan has no application";
   return (
     <Notice tone="warn">
       <p>
