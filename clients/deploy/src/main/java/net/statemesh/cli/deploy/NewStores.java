@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import net.statemesh.api.volume.ZoneBackups;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +24,6 @@ import net.statemesh.machine.Json;
 
 /** The stores that a deploy creates beside its applications, with their price. There are none without billing. */
 record NewStores(CostEstimate cost, List<StorePart> parts) {
-    /** The label of an Application whose volumes the zone backs up to a bucket. */
-    private static final String BACKED_UP = ApiGroup.GROUP + "/volume-backups";
 
     /** @param objects the Applications of the deploy, and the other objects that it creates */
     static NewStores of(Applications applications, CostEstimate cost, List<? extends JsonNode> objects) {
@@ -41,7 +40,7 @@ record NewStores(CostEstimate cost, List<StorePart> parts) {
         Stream<StorePart> created = objects.stream().flatMap(object -> StorePart.of(object).stream());
         Stream<StorePart> backups = ofKind(objects, "Application")
                 .filter(application ->
-                        application.at("/metadata/labels").path(BACKED_UP).asBoolean())
+                        application.at("/metadata/labels").path(ZoneBackups.LABEL).asBoolean())
                 .map(_ -> StorePart.OBJECT_SERVER);
         return new NewStores(
                 cost,
