@@ -97,15 +97,15 @@ public final class HelmChart {
 
     /** Without a marked node, an upgrade would remove every router. */
     private static final String NOTES = """
+            {{- $advice := "Masters and routers run only on trusted nodes. Mark each with: kubectl label node NAME %1$s=true" }}
+            {{- if .Release.IsUpgrade }}
             {{- $marked := false }}
             {{- range (lookup "v1" "Node" "" "").items }}
             {{- $marked = or $marked (hasKey (.metadata.labels | default dict) "%1$s") }}
             {{- end }}
-            {{- $advice := "Masters and routers run only on trusted nodes. Mark each with: kubectl label node NAME %1$s=true" }}
-            {{- if not $marked }}
-            {{- if .Release.IsUpgrade }}{{ fail $advice }}{{ end }}
-            {{ $advice }}
+            {{- if not $marked }}{{ fail $advice }}{{ end }}
             {{- end }}
+            {{ $advice }}
             """.formatted(ControlNodes.LABEL);
 
     private HelmChart() {}
