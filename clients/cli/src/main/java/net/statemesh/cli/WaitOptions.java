@@ -4,7 +4,6 @@ package net.statemesh.cli;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import net.statemesh.cli.operation.restore.Waiting;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -34,10 +33,6 @@ public final class WaitOptions {
 
     public Duration timeout() {
         return timeout;
-    }
-
-    public Waiting waiting() {
-        return new Waiting(wanted(), timeout);
     }
 
     /** Parses a duration such as {@code 90s}, {@code 5m} or {@code 1h}. A bare number means seconds. */

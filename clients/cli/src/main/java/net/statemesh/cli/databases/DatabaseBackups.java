@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
+import net.statemesh.cli.operation.restore.Waiting;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,7 @@ final class DatabaseBackups extends ProjectVerb {
                 () -> RedisBackups.volumeOf(databases, name).orElseThrow(() -> Archives.none(database));
         Console console = session.console();
         if (now || verify) {
-            RedisBackups.backUp(databases.volumes(), current.get(), wait.waiting());
+            RedisBackups.backUp(databases.volumes(), current.get(), new Waiting(wait.wanted(), wait.timeout()));
             console.done((wait.wanted() ? "completed" : "requested") + " a backup of " + name);
         }
         VolumeView volume = current.get();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
+import net.statemesh.cli.operation.restore.Waiting;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.operation.Operation;
@@ -33,7 +34,7 @@ final class RestoreVm extends VmChange {
 
     @Override
     int run(ProjectVms machines, Console console) {
-        MachineRestore restore = new MachineRestore(machines, name, snapshot, wait.waiting());
+        MachineRestore restore = new MachineRestore(machines, name, snapshot, new Waiting(wait.wanted(), wait.timeout()));
         if (newName != null) {
             return finish(machines, console.perform(restore.as(newName)));
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
+import net.statemesh.cli.operation.restore.Waiting;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -28,7 +29,7 @@ final class SnapshotVm extends VmChange {
 
     @Override
     int run(ProjectVms machines, Console console) {
-        console.perform(Snapshots.takeOfMachine(machines, name, snapshot, wait.waiting()));
+        console.perform(Snapshots.takeOfMachine(machines, name, snapshot, new Waiting(wait.wanted(), wait.timeout())));
         if (wait.wanted()) {
             console.done("took a snapshot; to return to it: statemesh vms restore " + name + " " + snapshot);
         }

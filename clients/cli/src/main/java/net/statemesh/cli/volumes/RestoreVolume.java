@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import net.statemesh.cli.operation.restore.Waiting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -219,7 +220,7 @@ final class RestoreVolume extends VolumeVerb {
     }
 
     private VolumeRestore restore(ProjectVolumes volumes) {
-        return new VolumeRestore(volumes, name, storageClass, wait.waiting());
+        return new VolumeRestore(volumes, name, storageClass, new Waiting(wait.wanted(), wait.timeout()));
     }
 
     private VolumeView awaitEnd(ProjectVolumes volumes, JsonNode claim) {

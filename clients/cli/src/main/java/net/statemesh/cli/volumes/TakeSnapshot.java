@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
+import net.statemesh.cli.operation.restore.Waiting;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -36,7 +37,7 @@ final class TakeSnapshot extends VolumeVerb {
 
     @Override
     void run(ProjectVolumes volumes, Console console) {
-        console.perform(new Snapshots(volumes).take(name, snapshot, wait.waiting()));
+        console.perform(new Snapshots(volumes).take(name, snapshot, new Waiting(wait.wanted(), wait.timeout())));
         if (wait.wanted()) {
             console.done("took a snapshot of " + name + "; to restore it: statemesh volumes restore NEW --snapshot "
                     + name + "/" + snapshot);
