@@ -30,7 +30,7 @@ scenario("a customer manages a database", async (step) => {
     await open("databases");
     await customer.press("New database");
     await customer.fill({ Name: "orders", Storage: "1Gi" });
-    await customer.sees("Cost of the database orders");
+    await customer.sees("Cost: at most");
     await customer.inspect("database-new");
     await customer.confirm();
     await ready();
