@@ -84,7 +84,7 @@ class PriceCommandsTest extends EndToEndFixture {
                 .contains("100% of the earnings of unvouched nodes and 10% of those of vouched nodes for 2m.");
     }
 
-    private static String enableBilling() {
+    static String enableBilling() {
         try (ApiClient api = new ApiClient(Kubeconfig.read(zone.folder().resolve("kubeconfig")))) {
             api.create("/api/v1/namespaces", object("Namespace", PriceList.NAMESPACE));
             api.create(
