@@ -37,7 +37,8 @@ class BillingServiceTest extends BilledZone {
 
     @BeforeAll
     void createProjects() throws Exception {
-        api.resource(MeteringObjects.prices(new PriceList(Prices.DEFAULT, 0, PERIOD_SECONDS))).update();
+        api.resource(MeteringObjects.prices(new PriceList(Prices.DEFAULT, 0, PERIOD_SECONDS)))
+                .update();
         startService();
         List.of("shop", "blog").forEach(this::createProject);
         until(() -> account("shop").path("availableMicros").asLong() > 0);

@@ -31,10 +31,10 @@ final class LeaveProject implements Callable<Integer> {
         try (ApiClient api = session.api()) {
             int code = RemoveMember.remove(
                     session, confirmation, new MemberChanges(api, project.name(session)), new SelfReviews(api).name());
- if (code == 0) {
- session.console().progress("  To choose another project: statemesh projects list");
-}
- return code;
+            if (code == 0) {
+                session.console().progress("  To choose another project: statemesh projects list");
+            }
+            return code;
         }
     }
 }

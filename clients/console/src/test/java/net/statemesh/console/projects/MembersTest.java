@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.console.projects;
 
-import net.statemesh.api.access.UserNames;
-import net.statemesh.api.Annotations;
 import static net.statemesh.console.TestConsole.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import net.statemesh.api.Annotations;
+import net.statemesh.api.access.UserNames;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.TokenAccounts;
 import net.statemesh.console.TestBrowser;

@@ -4,7 +4,6 @@ package net.statemesh.cli.operation.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import net.statemesh.api.Annotations;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
@@ -35,7 +34,8 @@ record LostAccess(ApiClient api, String project, OperationPlan.Builder plan) {
         try {
             return ProjectFunds.read(api, project);
         } catch (StateMeshException _) {
-            plan.stops("The project may lose the wallet that pays for it, and be paused. Its account cannot be read now.");
+            plan.stops(
+                    "The project may lose the wallet that pays for it, and be paused. Its account cannot be read now.");
             return Optional.empty();
         }
     }

@@ -79,8 +79,8 @@ public record PrimaryOwner(ApiClient api, String project) {
                 plan.stops("The webhook for billing warnings is removed.");
             }
             if (PayerChanges.isLinked(funds)) {
- PayerChanges.endLink(plan, funds);
- }
+                PayerChanges.endLink(plan, funds);
+            }
         });
     }
 
