@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.databases;
 
-import net.statemesh.cli.operation.restore.Waiting;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.application.DatabaseErrors;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.operation.restore.Waiting;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Facts;
 import net.statemesh.cli.output.Listing;

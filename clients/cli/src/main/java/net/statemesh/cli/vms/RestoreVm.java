@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.operation.restore.Waiting;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.operation.Operation;
 import net.statemesh.cli.operation.restore.MachineRestore;
+import net.statemesh.cli.operation.restore.Waiting;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.store.ProjectVms;
 import net.statemesh.cli.store.VmView;
@@ -34,7 +34,8 @@ final class RestoreVm extends VmChange {
 
     @Override
     int run(ProjectVms machines, Console console) {
-        MachineRestore restore = new MachineRestore(machines, name, snapshot, new Waiting(wait.wanted(), wait.timeout()));
+        MachineRestore restore =
+                new MachineRestore(machines, name, snapshot, new Waiting(wait.wanted(), wait.timeout()));
         if (newName != null) {
             return finish(machines, console.perform(restore.as(newName)));
         }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.vms;
 
-import net.statemesh.cli.operation.restore.Waiting;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.operation.restore.Snapshots;
+import net.statemesh.cli.operation.restore.Waiting;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.store.ProjectVms;
 import net.statemesh.machine.Json;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.operation.restore.Waiting;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.operation.Operation;
 import net.statemesh.cli.operation.restore.VolumeResize;
+import net.statemesh.cli.operation.restore.Waiting;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
 import net.statemesh.cli.store.ProjectVolumes;
@@ -30,7 +30,8 @@ final class ResizeVolume extends VolumeVerb {
 
     @Override
     void run(ProjectVolumes volumes, Console console) {
-        Operation<Long> resize = new VolumeResize(volumes, name, new Waiting(wait.wanted(), wait.timeout())).to(TypedSize.of("SIZE", size));
+        Operation<Long> resize = new VolumeResize(volumes, name, new Waiting(wait.wanted(), wait.timeout()))
+                .to(TypedSize.of("SIZE", size));
         long bytes = console.perform(resize);
         if (wait.wanted()) {
             console.done("resized  " + name + " to " + Sizes.binary(bytes));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.operation.restore.Waiting;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -15,6 +14,7 @@ import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.operation.restore.BackupSelection;
 import net.statemesh.cli.operation.restore.VolumeRestore;
+import net.statemesh.cli.operation.restore.Waiting;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Sizes;
 import net.statemesh.cli.store.ProjectVolumes;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.operation.restore.Waiting;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.WaitOptions;
 import net.statemesh.cli.operation.restore.Snapshots;
+import net.statemesh.cli.operation.restore.Waiting;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.store.ProjectVolumes;
 import picocli.CommandLine.Mixin;

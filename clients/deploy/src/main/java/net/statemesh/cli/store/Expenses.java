@@ -37,7 +37,8 @@ public record Expenses(ApiClient api, String project) {
         Optional<String> warning =
                 admit(estimate, before, own.stream().map(StorePart::spec).toList());
         // The line of a server also has the price of its traffic.
-        own.forEach(part -> (part.spec().stopped() ? estimate.line(part) : estimate.line(part.spec())).ifPresent(plan::costs));
+        own.forEach(part ->
+                (part.spec().stopped() ? estimate.line(part) : estimate.line(part.spec())).ifPresent(plan::costs));
         if (own.size() < after.size()) {
             estimate.line(StorePart.OBJECT_SERVER)
                     .ifPresent(line -> plan.costs(
