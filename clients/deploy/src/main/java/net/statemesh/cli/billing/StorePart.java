@@ -19,6 +19,7 @@ import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.price.ServiceSizes;
+import net.statemesh.api.volume.ZoneBackups;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.machine.Json;
@@ -62,12 +63,14 @@ public record StorePart(String name, String description, ApplicationSpec spec) {
         return spec.bucket() == null ? List.of(metadata, OBJECT_SERVER) : List.of(metadata);
     }
 
-    /** The parts of a Database, Bucket, FileSystem or PersistentVolumeClaim. Other kinds have none. */
+    /** The parts of a Database, Bucket, FileSystem or PersistentVolumeClaim, or of the backups of an Application. */
     public static List<StorePart> of(JsonNode object) {
         String name = object.at("/metadata/name").asText();
         JsonNode spec = object.path("spec").isObject() ? object.path("spec") : Json.object();
         return switch (object.path("kind").asText()) {
             case "Database" -> ofDatabase(name, Json.tolerant().convertValue(spec, DatabaseSpec.class));
+            case "Application" ->
+                object.at("/metadata/labels").has(ZoneBackups.LABEL) ? List.of(OBJECT_SERVER) : List.of();
             case "Bucket" -> List.of(OBJECT_SERVER);
             case "FileSystem" -> ofFileSystem(name, Json.tolerant().convertValue(spec, FileSystemSpec.class));
             case "PersistentVolumeClaim" -> ofClaim(name, spec);
