@@ -13,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +121,7 @@ class DependentsTest extends BilledZone {
             ledger.write(sql -> sql.update("update project set linked_by = '' where uid = ?", uid));
         }
         if (change.equals("removed after upgrade")) {
-            new MemberLinks(billingClient, ledger, zone, InstantSource.system()).reconcile();
+            endLinksOfFormerMembers();
         }
 
         switch (change) {
@@ -167,7 +166,7 @@ class DependentsTest extends BilledZone {
             }
             default -> assertThat(change).isEqualTo("nothing");
         }
-        new MemberLinks(billingClient, ledger, zone, InstantSource.system()).reconcile();
+        endLinksOfFormerMembers();
         if (change.equals("member added again")) {
             addMember(name, "bob", "owner");
             allowReading(name, "ada", "bob");
@@ -260,6 +259,10 @@ class DependentsTest extends BilledZone {
                         TestLedger.PRICES.cap()),
                 from,
                 to);
+    }
+
+    private void endLinksOfFormerMembers() {
+        new MemberLinks(billingClient, ledger, zone, () -> Instant.ofEpochSecond(seconds.get())).reconcile();
     }
 
     private SigningKey funded(int number) {
