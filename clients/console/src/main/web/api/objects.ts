@@ -17,7 +17,7 @@ const hashes: Hashes = {
     crypto.subtle.sign("HMAC", await crypto.subtle.importKey("raw", key, { name: "HMAC", hash: "SHA-256" }, false, ["sign"]), utf8(text)),
 };
 
-const MANAGED_LABELS = ["statemesh.net/database-archive", "statemesh.net/file-system"];
+const MANAGED_LABELS = ["statemesh.net/database-archive", "statemesh.net/file-system", "statemesh.net/volume-backups"];
 
 /** Whether a database or a file system keeps its data in the bucket. The zone lets only that service's key write to it. */
 export const isManaged = ({ metadata }: Bucket) => MANAGED_LABELS.some((label) => metadata.labels?.[label] !== undefined);

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.protocol.BuildChannel;
 import net.statemesh.cli.build.protocol.BuildOrder;
 import net.statemesh.cli.build.protocol.Frame;

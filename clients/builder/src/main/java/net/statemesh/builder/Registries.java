@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.builder.stage.ImageBuild;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.RegistryLogin;
 import net.statemesh.cli.build.LayerRecipe;
 import net.statemesh.cli.build.TransferProgress;

@@ -25,7 +25,7 @@ import net.statemesh.builder.rootfs.Snapshot;
 import net.statemesh.builder.rootfs.Unpacker;
 import net.statemesh.builder.stage.ImageBuild;
 import net.statemesh.builder.stage.Workspace;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuildSettings;
 import net.statemesh.cli.build.SourceArchive;

@@ -50,7 +50,7 @@ final class ZoneFolder implements Bucket {
         Optional<BucketStatus> bucket = client
                 .resources(net.statemesh.api.bucket.Bucket.class)
                 .inNamespace(project)
-                .withLabel(ZoneBackups.LABEL)
+                .withLabel(Labels.VOLUME_BACKUPS)
                 .list()
                 .getItems()
                 .stream()

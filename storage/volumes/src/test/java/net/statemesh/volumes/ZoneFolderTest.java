@@ -37,7 +37,7 @@ class ZoneFolderTest extends VolumeFixture {
         client.resource("""
                 ---
                 {apiVersion: statemesh.net/v1alpha1, kind: Bucket, metadata: {name: backup-data, labels: {%s: "true"}}, spec: {}}
-                """.formatted(ZoneBackups.LABEL)).create();
+                """.formatted(Labels.VOLUME_BACKUPS)).create();
         client.resources(net.statemesh.api.bucket.Bucket.class)
                 .withName("backup-data")
                 .subresource("status")

@@ -68,5 +68,11 @@ public final class Labels {
      */
     public static final List<String> SAID_ONCE_BY_NODES = List.of(OPERATOR, REGION, ZONE);
 
+    /**
+     * With the value {@code true}, this label of an Application asks for backups of its volumes. The Buckets that hold
+     * such backups have it too.
+     */
+    public static final String VOLUME_BACKUPS = ApiGroup.GROUP + "/volume-backups";
+
     private Labels() {}
 }

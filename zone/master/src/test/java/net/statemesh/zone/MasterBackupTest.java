@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone;
 
+import net.statemesh.api.Labels;
 import static net.statemesh.zone.TestZone.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,7 +85,7 @@ class MasterBackupTest extends MasterFixture {
         Application application = new Application();
         application.setMetadata(ObjectMetadata.named(project, "news")
                 .edit()
-                .addToLabels(ZoneBackups.LABEL, "true")
+                .addToLabels(Labels.VOLUME_BACKUPS, "true")
                 .build());
         application.setSpec(ApplicationSpec.of(container("ok:1")).build());
         zone.admin().resource(application).create();

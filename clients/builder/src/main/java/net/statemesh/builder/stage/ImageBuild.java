@@ -16,7 +16,7 @@ import net.statemesh.builder.dockerfile.Mount;
 import net.statemesh.builder.dockerfile.Stage;
 import net.statemesh.builder.rootfs.RootFolder;
 import net.statemesh.builder.rootfs.Unpacker;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.images.LayeredImage;
 import org.jspecify.annotations.Nullable;
 

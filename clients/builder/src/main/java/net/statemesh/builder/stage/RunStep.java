@@ -16,7 +16,7 @@ import net.statemesh.builder.dockerfile.Instruction;
 import net.statemesh.builder.rootfs.Account;
 import net.statemesh.builder.rootfs.Copier;
 import net.statemesh.builder.rootfs.RootFolder;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 
 /** Carries out the command of one RUN. */
 record RunStep(Instruction instruction, ImageConfig config, Workspace workspace) {

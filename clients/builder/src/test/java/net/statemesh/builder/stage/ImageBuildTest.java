@@ -18,7 +18,7 @@ import net.statemesh.builder.rootfs.Account;
 import net.statemesh.builder.rootfs.RootFolder;
 import net.statemesh.builder.rootfs.Trees;
 import net.statemesh.builder.rootfs.Unpacker;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.images.LayeredImage;
 import net.statemesh.machine.SystemProgram;
 import org.junit.jupiter.api.BeforeEach;

@@ -13,7 +13,7 @@ import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.Builds;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.RegistryLogin;
 import net.statemesh.cli.application.Sources;

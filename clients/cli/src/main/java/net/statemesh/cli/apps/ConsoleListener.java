@@ -3,7 +3,7 @@ package net.statemesh.cli.apps;
 
 import java.util.List;
 import net.statemesh.api.application.ReplicaStatus;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.source.PlanText;
 

@@ -7,7 +7,7 @@ import net.statemesh.api.source.BuildStatus;
 import net.statemesh.cli.ProjectVerb;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.application.Builds;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Words;
 import net.statemesh.cli.build.BuildFollower;
 import net.statemesh.cli.client.ApiClient;

@@ -3,7 +3,7 @@ package net.statemesh.cli.output;
 
 import java.io.PrintStream;
 import java.util.List;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.operation.Operation;
 import net.statemesh.cli.operation.OperationPlan;
 

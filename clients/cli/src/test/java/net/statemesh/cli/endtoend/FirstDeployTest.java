@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.statemesh.api.application.EnvVariable;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.deploy.AppSettings;

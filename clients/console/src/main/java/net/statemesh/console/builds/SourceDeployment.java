@@ -28,7 +28,7 @@ import net.statemesh.api.source.SourceStatus;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.Builds;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.application.RegistryLogin;
 import net.statemesh.cli.application.Rollout;

@@ -12,7 +12,7 @@ import net.statemesh.api.source.SourceSpec;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.Builds;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.Plan;
 import net.statemesh.cli.application.RegistryLogin;

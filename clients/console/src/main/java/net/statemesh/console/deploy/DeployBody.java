@@ -17,7 +17,7 @@ import net.statemesh.api.application.Mounts;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.source.SourceSettings;
 import net.statemesh.api.source.SourceSpec;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.RegistryLogin;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.compose.ComposeProject;

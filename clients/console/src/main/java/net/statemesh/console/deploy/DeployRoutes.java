@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.deploy.Deployer;
@@ -20,7 +20,7 @@ import net.statemesh.console.zone.ZoneAccess;
 /** Plans and changes a project's applications. Each request has a client with only the caller's token. */
 public final class DeployRoutes {
     private static final Pattern PATH = Pattern.compile(
-            "/api/projects/(?<project>[a-z0-9-]{1,63})/(?<verb>plan|deploy|templates|database-price|backup-key)");
+            "/api/projects/(?<project>[a-z0-9-]{1,63})/(?<verb>plan|deploy|templates|backup-key)");
     private static final int MAX_NOTES = 1_000;
 
     private final DeploySlots plans = new DeploySlots("plans", 4, 8);
@@ -44,7 +44,6 @@ public final class DeployRoutes {
         Consumer<ApiClient> work = switch (path.group("verb")) {
             case "plan" -> api -> plan(exchange, api, project);
             case "templates" -> api -> exchange.send(Lookups.templates(api));
-            case "database-price" -> api -> exchange.send(Lookups.databasePrice(exchange.smallJson(), api, project));
             case "backup-key" -> _ -> exchange.send(Lookups.backupKey(exchange.smallJson()));
             default -> api -> deploy(exchange, api, project);
         };

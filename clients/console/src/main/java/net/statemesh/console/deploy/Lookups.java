@@ -26,16 +26,6 @@ final class Lookups {
         return Json.items(new TemplateCatalog(api).all().stream().map(Template::document));
     }
 
-    /** The highest hourly price of a database's server and volume, which is null in a zone without billing. */
-    static JsonNode databasePrice(JsonNode body, ApiClient api, String project) {
-        RequestFields fields = new RequestFields(body, "", List.of("cpu", "memory", "size"));
-        ApplicationSpec server = ApplicationSpec.of(ContainerSpec.of("server", "server")
-                        .withResources(ComputeResources.exactly(amount(fields, "cpu"), amount(fields, "memory"))))
-                .volumes(List.of(new Mounts.Volume("data", "/data", amount(fields, "size"), null, false)))
-                .build();
-        return Json.object().put("maxHourlyMicros", new CostEstimate(api, project).hourlyMicros(server));
-    }
-
     /** The key under which the credentials of a backup folder are stored. */
     static JsonNode backupKey(JsonNode body) {
         String url = new RequestFields(body, "", List.of("url")).required("url");
@@ -44,16 +34,5 @@ final class Lookups {
                     "url", "https://HOST/BUCKET/FOLDER, with names of letters, digits, '.', '_' and '-'");
         }
         return Json.object().put("key", BackupAccess.keyOf(url));
-    }
-
-    private static Quantity amount(RequestFields fields, String name) {
-        String text = fields.required(name);
-        boolean isCpu = name.equals("cpu");
-        if (!text.matches(
-                isCpu ? "\\d{1,6}m|\\d{1,3}(\\.\\d{1,3})?" : "\\d{1,5}(\\.\\d{1,3})?[MG]i?|\\d(\\.\\d{1,3})?Ti?")) {
-            throw ConsoleErrors.invalid(
-                    name, isCpu ? "a number of cores such as 0.5 or 500m" : "a size such as 512Mi or 10Gi");
-        }
-        return new Quantity(text);
     }
 }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Function;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.Json;

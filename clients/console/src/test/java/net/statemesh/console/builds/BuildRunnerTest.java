@@ -23,7 +23,7 @@ import net.statemesh.api.source.SourceSettings;
 import net.statemesh.api.source.SourceSpec;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.Builds;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Sources;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.build.BuildErrors;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ImageSource;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuiltImage;

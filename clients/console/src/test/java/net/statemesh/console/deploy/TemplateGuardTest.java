@@ -20,7 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Labels;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.application;
 
+import net.statemesh.cli.operation.DeployListener;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.billing;
 
+import net.statemesh.api.Labels;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.HashSet;
@@ -70,7 +71,7 @@ public record StorePart(String name, String description, ApplicationSpec spec) {
         return switch (object.path("kind").asText()) {
             case "Database" -> ofDatabase(name, Json.tolerant().convertValue(spec, DatabaseSpec.class));
             case "Application" ->
-                object.at("/metadata/labels").has(ZoneBackups.LABEL) ? List.of(OBJECT_SERVER) : List.of();
+                object.at("/metadata/labels").has(Labels.VOLUME_BACKUPS) ? List.of(OBJECT_SERVER) : List.of();
             case "Bucket" -> List.of(OBJECT_SERVER);
             case "FileSystem" -> ofFileSystem(name, Json.tolerant().convertValue(spec, FileSystemSpec.class));
             case "PersistentVolumeClaim" -> ofClaim(name, spec);

@@ -9,7 +9,7 @@ import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.source.BuildStatus;
 import net.statemesh.cli.application.Builds;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.RolloutErrors;
 import net.statemesh.cli.application.Words;
 import net.statemesh.cli.client.ObjectStates;

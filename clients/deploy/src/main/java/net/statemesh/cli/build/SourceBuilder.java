@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.build;
 
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 
 /**
  * Turns source code into an image in the zone's registry. Calls block, and report a failure as a

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.build;
 
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.images.SentImage;
 
 /** Reports each tenth of a large transfer. One instance serves one transfer, and any thread may call it. */

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import net.statemesh.api.ControlAddresses;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ZoneLookup;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;

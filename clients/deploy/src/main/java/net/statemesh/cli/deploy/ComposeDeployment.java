@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import net.statemesh.api.Labels;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.ZoneBackups;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.application.Words;
@@ -204,7 +205,7 @@ final class ComposeDeployment {
         String origin = workload.place().file() + ":" + workload.place().line();
         List<ObjectNode> objects = stack.objects(workload);
         if (backsUpVolumes && !workload.spec().volumes().isEmpty()) {
-            objects.getLast().withObject("/metadata/labels").put(ZoneBackups.LABEL, "true");
+            objects.getLast().withObject("/metadata/labels").put(Labels.VOLUME_BACKUPS, "true");
         }
         return objects.stream().map(object -> new Manifest(object, origin)).toList();
     }

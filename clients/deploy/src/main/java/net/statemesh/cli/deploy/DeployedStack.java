@@ -13,7 +13,7 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.application.VolumeClaims;

@@ -9,7 +9,7 @@ import net.statemesh.api.application.RollbackSpec;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.ReleaseView;

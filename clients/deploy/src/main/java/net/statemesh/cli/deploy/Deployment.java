@@ -25,7 +25,7 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.Authorship;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Plan;
 import net.statemesh.cli.application.RequiredSecrets;

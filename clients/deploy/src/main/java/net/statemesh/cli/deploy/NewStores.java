@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
+import net.statemesh.api.Labels;
 import net.statemesh.api.volume.ZoneBackups;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
@@ -14,7 +15,7 @@ import net.statemesh.api.ApiGroup;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.billing.CostEstimate;
 import net.statemesh.cli.billing.StorePart;
@@ -40,7 +41,7 @@ record NewStores(CostEstimate cost, List<StorePart> parts) {
         Stream<StorePart> created = objects.stream().flatMap(object -> StorePart.of(object).stream());
         Stream<StorePart> backups = ofKind(objects, "Application")
                 .filter(application ->
-                        application.at("/metadata/labels").path(ZoneBackups.LABEL).asBoolean())
+                        application.at("/metadata/labels").path(Labels.VOLUME_BACKUPS).asBoolean())
                 .map(_ -> StorePart.OBJECT_SERVER);
         return new NewStores(
                 cost,

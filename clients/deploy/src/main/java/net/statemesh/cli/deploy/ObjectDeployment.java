@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Plan;
 import net.statemesh.cli.application.VolumeClaims;
 import net.statemesh.cli.billing.CostEstimate;

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Logs;
 import net.statemesh.cli.application.Plan;
 import net.statemesh.cli.application.Rollout;

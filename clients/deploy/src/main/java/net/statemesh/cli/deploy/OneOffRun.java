@@ -13,7 +13,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.run.RunPhase;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Rollout;
 import net.statemesh.cli.application.RunErrors;
 import net.statemesh.cli.application.RunView;

@@ -14,7 +14,7 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.RolloutErrors;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.client.ApiPaths;

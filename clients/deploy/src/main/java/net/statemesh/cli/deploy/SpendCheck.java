@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.billing.CostEstimate;
 

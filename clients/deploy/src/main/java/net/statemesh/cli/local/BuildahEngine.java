@@ -4,7 +4,7 @@ package net.statemesh.cli.local;
 import java.nio.file.Path;
 import java.util.Map;
 import net.statemesh.cli.Environment;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.ZoneRegistry;
 import net.statemesh.images.BuildOptions;
 import net.statemesh.images.DockerfileBuild;

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Environment;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.BuildErrors;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuildSource;

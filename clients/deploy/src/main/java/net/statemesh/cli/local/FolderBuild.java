@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuildSettings;
 import net.statemesh.cli.build.BuiltImage;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.CliErrors;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuildSource;
 import net.statemesh.cli.build.FetchedCommit;

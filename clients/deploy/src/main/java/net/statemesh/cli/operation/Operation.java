@@ -2,7 +2,6 @@
 package net.statemesh.cli.operation;
 
 import java.util.function.Function;
-import net.statemesh.cli.application.DeployListener;
 
 /**
  * A change that has been checked and planned. The method that creates it only reads, and throws if the input is invalid

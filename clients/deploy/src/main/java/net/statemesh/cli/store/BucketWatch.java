@@ -10,7 +10,7 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.client.ObjectStates;
 
 /** Waits for a bucket, and shows what it waits for. A timeout throws. */

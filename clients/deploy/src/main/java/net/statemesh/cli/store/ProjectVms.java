@@ -21,7 +21,7 @@ import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmSpec;
 import net.statemesh.api.vm.VmStatus;
 import net.statemesh.cli.Environment;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.application.ZoneLookup;
 import net.statemesh.cli.client.ApiClient;

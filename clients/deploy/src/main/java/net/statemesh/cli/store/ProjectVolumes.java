@@ -184,7 +184,7 @@ public record ProjectVolumes(ApiClient api, String project) {
 
     /** Returns the URLs of the Buckets that hold the zone's backups of volumes, by name. */
     public Map<String, String> zoneBackupFolders() {
-        return items(Dependent.Kind.BUCKET.path(project) + "?labelSelector=" + ApiPaths.encode(ZoneBackups.LABEL))
+        return items(Dependent.Kind.BUCKET.path(project) + "?labelSelector=" + ApiPaths.encode(Labels.VOLUME_BACKUPS))
                 .filter(bucket -> bucket.at("/status/url").isTextual())
                 .collect(Collectors.toMap(
                         bucket -> bucket.at("/metadata/name").asText(),

@@ -9,7 +9,7 @@ import net.statemesh.api.application.Mounts;
 import net.statemesh.api.vm.RunnerPod;
 import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmSpec;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 
 /** Refuses a change of a virtual machine that the project's quota or spend limit does not cover, and warns if its funds do not. */
 public record VmCost(ProjectVms machines, DeployListener listener) {

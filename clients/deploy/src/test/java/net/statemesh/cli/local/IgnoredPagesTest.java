@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuildSettings;
 import net.statemesh.cli.build.SourceArchive;

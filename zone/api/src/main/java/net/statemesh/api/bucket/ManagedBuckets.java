@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.bucket;
 
+import net.statemesh.api.Labels;
+import net.statemesh.api.volume.ZoneBackups;
 import java.util.ArrayList;
 import java.util.List;
 import net.statemesh.api.ObjectMetadata;
@@ -9,12 +11,12 @@ import net.statemesh.api.database.DatabaseNames;
 import net.statemesh.api.files.FileSystemNames;
 
 /**
- * The buckets that the zone creates for a database's backups and a file system's blocks. Their service writes with the
+ * The buckets that the zone creates for backups and for a file system's blocks. Their service writes with the
  * default key. No other key can write, and no key can set a policy or a lifecycle rule.
  */
 public final class ManagedBuckets {
     /** A managed bucket has one of these labels. */
-    public static final List<String> LABELS = List.of(DatabaseNames.ARCHIVE_LABEL, FileSystemNames.LABEL);
+    public static final List<String> LABELS = List.of(DatabaseNames.ARCHIVE_LABEL, FileSystemNames.LABEL, Labels.VOLUME_BACKUPS);
 
     /** Lets the console show the objects of a bucket that has no other key besides the service's. */
     private static final BucketKey READER = new BucketKey("reader", Permission.READ_ONLY, "");

@@ -11,12 +11,6 @@ import net.statemesh.api.bucket.BucketStatus;
 
 /** The names of the backups that the zone makes by default: of Redis databases, and of the volumes of templates. */
 public final class ZoneBackups {
-    /**
-     * With the value {@code true}, this label of an Application asks for backups of its volumes. The Buckets that hold
-     * such backups have it too.
-     */
-    public static final String LABEL = ApiGroup.GROUP + "/volume-backups";
-
     /** The number of daily backups that an application's volume keeps. */
     public static final int KEPT = 7;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.backup;
 
+import net.statemesh.api.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -69,7 +70,7 @@ public final class BackupController implements AutoCloseable {
         follow(
                 cache.buckets(),
                 Duration.ZERO,
-                bucket -> ObjectMetadata.labels(bucket).containsKey(ZoneBackups.LABEL)
+                bucket -> ObjectMetadata.labels(bucket).containsKey(Labels.VOLUME_BACKUPS)
                         ? List.of(
                                 bucket.state().phase(),
                                 bucket.state().observedGeneration(),

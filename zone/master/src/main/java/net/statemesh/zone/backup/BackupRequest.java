@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.backup;
 
+import net.statemesh.api.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ record BackupRequest(
                 status.archive(),
                 settings.enabled() ? settings.retentionDays() : 0,
                 Map.of(
-                        ZoneBackups.LABEL,
+                        Labels.VOLUME_BACKUPS,
                         "true",
                         DatabaseNames.LABEL,
                         database.name(),
@@ -58,7 +59,7 @@ record BackupRequest(
 
     /** A volume has no data before its application has been ready. */
     static Stream<BackupRequest> of(Application application) {
-        if (!"true".equals(ObjectMetadata.labels(application).get(ZoneBackups.LABEL))
+        if (!"true".equals(ObjectMetadata.labels(application).get(Labels.VOLUME_BACKUPS))
                 || application.state().readyReplicas() == 0
                 || application.isMarkedForDeletion()) {
             return Stream.empty();
@@ -71,7 +72,7 @@ record BackupRequest(
                         claim,
                         ZoneBackups.bucket(claim),
                         ZoneBackups.KEPT,
-                        Map.of(ZoneBackups.LABEL, "true"),
+                        Map.of(Labels.VOLUME_BACKUPS, "true"),
                         Map.of()));
     }
 }

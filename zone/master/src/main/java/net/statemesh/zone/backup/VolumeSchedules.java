@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.backup;
 
+import net.statemesh.api.Labels;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -80,7 +81,7 @@ record VolumeSchedules(KubernetesClient client, String project, List<Bucket> buc
                 .findFirst()
                 .orElse(null);
         if (Stream.of(bucket, passphrase)
-                .anyMatch(part -> part != null && !ObjectMetadata.labels(part).containsKey(ZoneBackups.LABEL))) {
+                .anyMatch(part -> part != null && !ObjectMetadata.labels(part).containsKey(Labels.VOLUME_BACKUPS))) {
             return Optional.of("The project has its own bucket or Secret named " + request.bucket() + ".");
         }
         try {

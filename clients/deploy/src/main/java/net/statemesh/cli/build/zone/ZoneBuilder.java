@@ -4,7 +4,7 @@ package net.statemesh.cli.build.zone;
 import java.io.IOException;
 import java.util.List;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.RegistryLogin;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.BuildSource;

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Rollout;
 import net.statemesh.cli.application.Words;

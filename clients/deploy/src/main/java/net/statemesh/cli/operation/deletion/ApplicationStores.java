@@ -10,7 +10,7 @@ import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.dependents.Dependents;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.application.VolumeClaims;
 import net.statemesh.cli.billing.StorePart;

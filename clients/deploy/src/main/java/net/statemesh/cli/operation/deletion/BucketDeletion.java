@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import net.statemesh.api.deleted.StoreKind;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.deleted.DeletedStores;
 import net.statemesh.cli.operation.Operation;
 import net.statemesh.cli.operation.OperationPlan;

@@ -9,7 +9,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.validation.FileSystemValidation;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.billing.StorePart;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.deleted.DeletedStores;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.dependents.BucketFolder;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.billing.StorePart;
 import net.statemesh.cli.operation.Operation;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import net.statemesh.api.vm.VmImage;
 import net.statemesh.api.vm.VmSpec;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Words;
 import net.statemesh.cli.billing.StorePart;
 import net.statemesh.cli.operation.Operation;

@@ -14,7 +14,7 @@ import net.statemesh.api.Labels;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.vm.VmDisk;
 import net.statemesh.api.vm.VmSpec;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.operation.Operation;
 import net.statemesh.cli.operation.OperationPlan;
 import net.statemesh.cli.store.Expenses;

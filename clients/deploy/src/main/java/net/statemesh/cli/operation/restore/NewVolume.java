@@ -8,7 +8,7 @@ import java.util.List;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.volume.VolumeNames;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.billing.StorePart;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.TokenAccounts;

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Releases;
 import net.statemesh.cli.application.Statuses;

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import net.statemesh.cli.application.DeployListener;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.BuildSettings;
 import net.statemesh.cli.build.BuiltImage;
 import net.statemesh.cli.build.protocol.BuildChannel;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package net.statemesh.cli.application;
+package net.statemesh.cli.operation;
 
 import java.util.List;
 import net.statemesh.api.application.ReplicaStatus;
 
 /**
- * Receives the progress of a deploy, one call at a time, but not always on the same thread. The deploy waits for each
+ * Receives the progress of a deploy or an operation, one call at a time, but not always on the same thread. The deploy waits for each
  * call. All text is plain, and can contain whatever users and their builds wrote.
  */
 public interface DeployListener {
