@@ -17,11 +17,11 @@ import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.protocol.BuildChannel;
 import net.statemesh.cli.build.protocol.BuildOrder;
 import net.statemesh.cli.build.protocol.Frame;
 import net.statemesh.cli.build.protocol.RelayedConnections;
+import net.statemesh.cli.operation.DeployListener;
 
 /**
  * The pod's side of the channel to the client, its only way to the zone's registry. The client keeps the credentials

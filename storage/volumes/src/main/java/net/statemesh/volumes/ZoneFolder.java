@@ -14,7 +14,6 @@ import net.statemesh.api.StatusConditions;
 import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.volume.BackupAccess;
-import net.statemesh.api.volume.ZoneBackups;
 import net.statemesh.volumes.backup.Bucket;
 import net.statemesh.volumes.backup.S3Bucket;
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,6 @@ import java.util.Map;
 import net.statemesh.api.Labels;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.volume.BackupAccess;
-import net.statemesh.api.volume.ZoneBackups;
 import net.statemesh.machine.FreePorts;
 import net.statemesh.objects.ObjectServer;
 import net.statemesh.objects.declaration.Declaration;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone;
 
-import net.statemesh.api.Labels;
 import static net.statemesh.zone.TestZone.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SecretData;
 import net.statemesh.api.application.Application;
@@ -36,7 +36,6 @@ import net.statemesh.api.database.InheritedBackups;
 import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.api.volume.Volume;
 import net.statemesh.api.volume.VolumeSpec;
-import net.statemesh.api.volume.ZoneBackups;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.Confirmation;
 import net.statemesh.cli.Session;
 import net.statemesh.cli.operation.Operation;
-import net.statemesh.cli.operation.restore.Snapshots;
 import net.statemesh.cli.operation.deletion.VolumeDeletion;
+import net.statemesh.cli.operation.restore.Snapshots;
 import net.statemesh.cli.output.Console;
 import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeErrors;
 import net.statemesh.cli.store.VolumeView;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;

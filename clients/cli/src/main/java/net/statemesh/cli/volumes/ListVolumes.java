@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.volumes;
 
-import net.statemesh.cli.store.ProjectVolumes;
-import net.statemesh.cli.store.VolumeView;
 import java.time.Instant;
 import java.util.List;
 import net.statemesh.cli.Session;
@@ -12,6 +10,8 @@ import net.statemesh.cli.output.Console;
 import net.statemesh.cli.output.Listing;
 import net.statemesh.cli.output.Listing.Column;
 import net.statemesh.cli.output.Sizes;
+import net.statemesh.cli.store.ProjectVolumes;
+import net.statemesh.cli.store.VolumeView;
 
 /** {@code volumes list}. */
 final class ListVolumes extends VolumeVerb {

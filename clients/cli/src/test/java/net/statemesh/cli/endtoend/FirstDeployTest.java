@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.statemesh.api.application.EnvVariable;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.DeployToken;
 import net.statemesh.cli.deploy.AppSettings;
 import net.statemesh.cli.deploy.DeployOptions;
 import net.statemesh.cli.deploy.DeployRequest;
 import net.statemesh.cli.deploy.Deployer;
+import net.statemesh.cli.operation.DeployListener;
 import org.junit.jupiter.api.Test;
 
 /** The rival deploy runs inside an edit, which is after the application was found missing and before it is written. */

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.SelfReviews;
 import net.statemesh.cli.deploy.Deployer;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.console.http.ConsoleErrors;
 import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.Json;
@@ -19,8 +19,8 @@ import net.statemesh.console.zone.ZoneAccess;
 
 /** Plans and changes a project's applications. Each request has a client with only the caller's token. */
 public final class DeployRoutes {
-    private static final Pattern PATH = Pattern.compile(
-            "/api/projects/(?<project>[a-z0-9-]{1,63})/(?<verb>plan|deploy|templates|backup-key)");
+    private static final Pattern PATH =
+            Pattern.compile("/api/projects/(?<project>[a-z0-9-]{1,63})/(?<verb>plan|deploy|templates|backup-key)");
     private static final int MAX_NOTES = 1_000;
 
     private final DeploySlots plans = new DeploySlots("plans", 4, 8);

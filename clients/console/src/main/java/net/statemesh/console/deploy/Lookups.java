@@ -2,14 +2,8 @@
 package net.statemesh.console.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
-import net.statemesh.api.application.ApplicationSpec;
-import net.statemesh.api.application.ComputeResources;
-import net.statemesh.api.application.ContainerSpec;
-import net.statemesh.api.application.Mounts;
 import net.statemesh.api.volume.BackupAccess;
-import net.statemesh.cli.billing.CostEstimate;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.template.Template;
 import net.statemesh.cli.template.TemplateCatalog;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.application;
 
-import net.statemesh.cli.operation.DeployListener;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.HashSet;
@@ -13,6 +12,7 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.application.ReplicaStatus;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.operation.DeployListener;
 
 /**
  * Reports what a rollout's file systems and volumes are waiting for, and fails the wait if a file system has failed.

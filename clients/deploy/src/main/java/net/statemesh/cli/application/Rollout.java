@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.application;
 
-import net.statemesh.cli.operation.DeployListener;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.node.RuntimeFeature;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.operation.DeployListener;
 
 /**
  * Waits until one change of an application succeeds, fails or times out. It only reads: the master performs the rollout

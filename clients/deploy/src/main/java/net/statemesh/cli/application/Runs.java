@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.application;
 
-import net.statemesh.cli.operation.DeployListener;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -31,6 +30,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.client.TokenAccounts;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.text.Nearest;
 import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.application;
 
-import net.statemesh.cli.operation.DeployListener;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.url.FirstAnswer;
 
 /**

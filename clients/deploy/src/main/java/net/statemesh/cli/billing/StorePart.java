@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.billing;
 
-import net.statemesh.api.Labels;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import net.statemesh.api.Labels;
 import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.ApplicationSpecBuilder;
@@ -20,7 +20,6 @@ import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.api.price.ServiceSizes;
-import net.statemesh.api.volume.ZoneBackups;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.machine.Json;

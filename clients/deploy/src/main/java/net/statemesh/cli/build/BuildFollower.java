@@ -9,10 +9,10 @@ import net.statemesh.api.error.ErrorKind;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.source.BuildStatus;
 import net.statemesh.cli.application.Builds;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.RolloutErrors;
 import net.statemesh.cli.application.Words;
 import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.source.PlanText;
 
 /** Passes the recorded log of one Build to a listener. It only reads, so the build does not depend on it. */

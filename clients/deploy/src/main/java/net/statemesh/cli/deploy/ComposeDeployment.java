@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
-import net.statemesh.api.Labels;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
@@ -12,13 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.api.Hostnames;
+import net.statemesh.api.Labels;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.application.Entrypoint;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.api.volume.ZoneBackups;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.application.Words;
@@ -33,6 +31,7 @@ import net.statemesh.cli.compose.Translation;
 import net.statemesh.cli.compose.Workload;
 import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.PodTrouble;
+import net.statemesh.cli.operation.DeployListener;
 
 /**
  * Deploys compose files. It writes no application until all services are validated and built. A later failure leaves

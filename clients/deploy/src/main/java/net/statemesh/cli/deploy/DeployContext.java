@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Optional;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.UrlCheck;
 import net.statemesh.cli.build.SourceBuilder;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.url.FirstAnswer;
 
 /** What all steps of a deploy share. */

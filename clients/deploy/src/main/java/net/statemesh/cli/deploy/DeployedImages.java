@@ -16,10 +16,10 @@ import net.statemesh.api.application.ImagePins;
 import net.statemesh.api.application.Release;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.SelfReviews;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.images.ImageSummary;
 
 /**

@@ -13,7 +13,6 @@ import net.statemesh.api.Hostnames;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.application.VolumeClaims;
@@ -23,6 +22,7 @@ import net.statemesh.cli.compose.Finding;
 import net.statemesh.cli.compose.Stack;
 import net.statemesh.cli.compose.Workload;
 import net.statemesh.cli.manifest.Manifest;
+import net.statemesh.cli.operation.DeployListener;
 
 /**
  * The objects from earlier deploys of a compose project. It finds conflicts with a new deploy and removes obsolete

@@ -9,7 +9,6 @@ import net.statemesh.api.application.RollbackSpec;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.GivenSecrets;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.ReleaseView;
@@ -21,6 +20,7 @@ import net.statemesh.cli.build.zone.BuildSize;
 import net.statemesh.cli.build.zone.ZoneBuilder;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.url.FirstAnswer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
-import net.statemesh.api.application.Phase;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ZoneSettings;
 import net.statemesh.api.application.ApplicationSpec;
+import net.statemesh.api.application.Phase;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.validation.ApplicationValidation;
 import net.statemesh.api.validation.HostOwners;
@@ -25,7 +25,6 @@ import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
 import net.statemesh.cli.application.Authorship;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Plan;
 import net.statemesh.cli.application.RequiredSecrets;
@@ -40,6 +39,7 @@ import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.client.Conflicts;
 import net.statemesh.cli.client.FirstWrite;
 import net.statemesh.cli.manifest.Schema;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
 

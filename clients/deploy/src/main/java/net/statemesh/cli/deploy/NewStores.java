@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.deploy;
 
-import net.statemesh.api.Labels;
-import net.statemesh.api.volume.ZoneBackups;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,16 +9,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.statemesh.api.ApiGroup;
+import net.statemesh.api.Labels;
 import net.statemesh.api.application.Mounts;
 import net.statemesh.api.files.FileSystemSpec;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.billing.CostEstimate;
 import net.statemesh.cli.billing.StorePart;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.machine.Json;
 
 /** The stores that a deploy creates beside its applications, with their price. There are none without billing. */
@@ -40,8 +38,10 @@ record NewStores(CostEstimate cost, List<StorePart> parts) {
                 .flatMap(name -> StorePart.ofFileSystem(name, FileSystemSpec.DEFAULT).stream());
         Stream<StorePart> created = objects.stream().flatMap(object -> StorePart.of(object).stream());
         Stream<StorePart> backups = ofKind(objects, "Application")
-                .filter(application ->
-                        application.at("/metadata/labels").path(Labels.VOLUME_BACKUPS).asBoolean())
+                .filter(application -> application
+                        .at("/metadata/labels")
+                        .path(Labels.VOLUME_BACKUPS)
+                        .asBoolean())
                 .map(_ -> StorePart.OBJECT_SERVER);
         return new NewStores(
                 cost,

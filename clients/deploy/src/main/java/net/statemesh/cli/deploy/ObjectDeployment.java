@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Plan;
 import net.statemesh.cli.application.VolumeClaims;
 import net.statemesh.cli.billing.CostEstimate;
 import net.statemesh.cli.client.ClientErrors;
 import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.Progress;
+import net.statemesh.cli.operation.DeployListener;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.error.ErrorCode;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Logs;
 import net.statemesh.cli.application.Plan;
 import net.statemesh.cli.application.Rollout;
@@ -24,6 +23,7 @@ import net.statemesh.cli.client.ObjectStates;
 import net.statemesh.cli.manifest.Manifest;
 import net.statemesh.cli.manifest.PodTrouble;
 import net.statemesh.cli.manifest.Progress;
+import net.statemesh.cli.operation.DeployListener;
 
 /**
  * Waits until an object other than an Application is ready, fails or times out. It watches the object on the calling

@@ -13,12 +13,12 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.run.RunPhase;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Rollout;
 import net.statemesh.cli.application.RunErrors;
 import net.statemesh.cli.application.RunView;
 import net.statemesh.cli.application.Runs;
 import net.statemesh.cli.client.ApiPaths;
+import net.statemesh.cli.operation.DeployListener;
 
 /** The run of a compose service that runs to completion. Its application has no replicas and only defines the run. */
 record OneOffRun(Runs runs, RunView run, boolean isNew) {

@@ -14,11 +14,11 @@ import net.statemesh.api.Quantities;
 import net.statemesh.api.application.ApplicationSpec;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.RolloutErrors;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.operation.DeployListener;
 
 /**
  * Refuses a deploy that cannot fit into its project's quota, before anything is written. It reserves nothing, and

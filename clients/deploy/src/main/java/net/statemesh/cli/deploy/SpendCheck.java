@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.Statuses;
 import net.statemesh.cli.billing.CostEstimate;
+import net.statemesh.cli.operation.DeployListener;
 
 /**
  * Refuses a deploy that raises the cost beyond its project's spend limit, before anything is written. Low funds or an

@@ -10,8 +10,8 @@ import net.statemesh.api.Reason;
 import net.statemesh.api.bucket.BucketStatus;
 import net.statemesh.api.bucket.ObjectServerNames;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.operation.DeployListener;
 
 /** Waits for a bucket, and shows what it waits for. A timeout throws. */
 public final class BucketWatch {

@@ -20,12 +20,12 @@ import net.statemesh.api.dependents.Dependents;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.files.FileSystemStatus;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.application.Projects;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.client.ObjectStates;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.text.Nearest;
 import net.statemesh.machine.Json;
 

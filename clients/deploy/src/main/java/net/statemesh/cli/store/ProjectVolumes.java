@@ -27,7 +27,6 @@ import net.statemesh.api.error.StateMeshException;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.validation.Violation;
 import net.statemesh.api.volume.VolumeNames;
-import net.statemesh.api.volume.ZoneBackups;
 import net.statemesh.cli.CliErrors;
 import net.statemesh.cli.application.ProjectDependents;
 import net.statemesh.cli.application.VolumeClaims;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.cli.application;
 
-import net.statemesh.cli.operation.DeployListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import net.statemesh.api.error.StateMeshException;
 import net.statemesh.cli.client.ClientErrors;
+import net.statemesh.cli.operation.DeployListener;
 import org.junit.jupiter.api.Test;
 
 class MountProgressTest implements DeployListener {

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.api.bucket;
 
-import net.statemesh.api.Labels;
-import net.statemesh.api.volume.ZoneBackups;
 import java.util.ArrayList;
 import java.util.List;
+import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.bucket.BucketKey.Permission;
 import net.statemesh.api.database.DatabaseNames;
@@ -16,7 +15,8 @@ import net.statemesh.api.files.FileSystemNames;
  */
 public final class ManagedBuckets {
     /** A managed bucket has one of these labels. */
-    public static final List<String> LABELS = List.of(DatabaseNames.ARCHIVE_LABEL, FileSystemNames.LABEL, Labels.VOLUME_BACKUPS);
+    public static final List<String> LABELS =
+            List.of(DatabaseNames.ARCHIVE_LABEL, FileSystemNames.LABEL, Labels.VOLUME_BACKUPS);
 
     /** Lets the console show the objects of a bucket that has no other key besides the service's. */
     private static final BucketKey READER = new BucketKey("reader", Permission.READ_ONLY, "");

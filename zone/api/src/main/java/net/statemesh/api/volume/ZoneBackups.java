@@ -3,7 +3,6 @@ package net.statemesh.api.volume;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import net.statemesh.api.ApiGroup;
 import net.statemesh.api.Hostnames;
 import net.statemesh.api.Reason;
 import net.statemesh.api.bucket.Bucket;

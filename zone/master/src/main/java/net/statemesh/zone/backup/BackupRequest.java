@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package net.statemesh.zone.backup;
 
-import net.statemesh.api.Labels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.stream.Stream;
+import net.statemesh.api.Labels;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.application.Application;
 import net.statemesh.api.bucket.ObjectServerNames;

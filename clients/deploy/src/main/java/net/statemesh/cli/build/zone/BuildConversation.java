@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.BuiltImage;
 import net.statemesh.cli.build.SourceArchive;
 import net.statemesh.cli.build.protocol.BuildChannel;
@@ -20,6 +19,7 @@ import net.statemesh.cli.build.protocol.BuildFailure;
 import net.statemesh.cli.build.protocol.BuildOrder;
 import net.statemesh.cli.build.protocol.Frame;
 import net.statemesh.cli.build.protocol.RelayedConnections;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.source.PlanText;
 import org.jspecify.annotations.Nullable;
 

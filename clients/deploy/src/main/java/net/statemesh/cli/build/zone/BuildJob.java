@@ -14,13 +14,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.BuildErrors;
 import net.statemesh.cli.build.BuildRequest;
 import net.statemesh.cli.build.protocol.BuilderPod;
 import net.statemesh.cli.client.ApiClient;
 import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.manifest.PodTrouble;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.source.PlanText;
 
 /**

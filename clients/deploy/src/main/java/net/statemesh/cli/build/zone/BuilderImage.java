@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import net.statemesh.api.error.StateMeshException;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.build.BuildErrors;
 import net.statemesh.cli.build.ZoneRegistry;
 import net.statemesh.cli.build.protocol.BuilderPod;
 import net.statemesh.cli.client.ApiClient;
+import net.statemesh.cli.operation.DeployListener;
 
 /** Asks the zone for the builder's image, which its master packs on first use. */
 final class BuilderImage {

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.cli.application.ApplicationView;
 import net.statemesh.cli.application.Applications;
-import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.application.ManagedApplications;
 import net.statemesh.cli.application.Rollout;
 import net.statemesh.cli.application.Words;
@@ -16,6 +15,7 @@ import net.statemesh.cli.client.ApiPaths;
 import net.statemesh.cli.compose.Stack;
 import net.statemesh.cli.deploy.Deployer;
 import net.statemesh.cli.deploy.TemplateSecret;
+import net.statemesh.cli.operation.DeployListener;
 import net.statemesh.cli.operation.Operation;
 import net.statemesh.cli.operation.OperationPlan;
 
