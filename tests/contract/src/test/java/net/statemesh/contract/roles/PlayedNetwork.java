@@ -64,6 +64,7 @@ final class PlayedNetwork {
     private long visitors() {
         return admin.network().v1().networkPolicies().inNamespace(project).list().getItems().stream()
                 .filter(policy -> !policy.getMetadata().getName().equals("statemesh-project"))
+                .filter(policy -> policy.getSpec().getPolicyTypes().contains("Ingress"))
                 .mapToLong(policy ->
                         policy.getSpec().getIngress().getFirst().getFrom().size() - 2)
                 .sum();
