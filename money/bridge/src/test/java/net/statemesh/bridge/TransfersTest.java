@@ -56,10 +56,10 @@ class TransfersTest {
         LongStream.of(100, 5).forEach(world::deposit);
         long head = bridge.foreign().block().number();
 
-        assertThat(bridge.vault().sentBy(GUARDIAN.address(), 0, head))
+        assertThat(bridge.vault().sentBy(USER.address(), 0, head))
                 .extracting(Transfer::amountMicros)
                 .containsExactly(100L, 5L);
-        assertThat(bridge.vault().sentBy(Address.ZERO, 0, head)).isEmpty();
+        assertThat(bridge.vault().sentBy(GUARDIAN.address(), 0, head)).isEmpty();
     }
 
     @Test
