@@ -26,7 +26,7 @@ import net.statemesh.console.http.Exchange;
 import net.statemesh.console.http.Json;
 import net.statemesh.console.login.Caller;
 import net.statemesh.console.zone.ZoneAccess;
-import net.statemesh.images.Digest;
+import net.statemesh.machine.Sha256;
 
 /**
  * Plans and runs operations with the caller's token. The server keeps no plan: a run plans again, and is refused if its
@@ -95,7 +95,6 @@ public final class OperationRoutes {
 
     private static String digest(OperationPlan plan) {
         return HexFormat.of()
-                .formatHex(
-                        Digest.sha256().digest(String.join("\n", plan.effects()).getBytes(UTF_8)));
+                .formatHex(Sha256.of(String.join("\n", plan.effects()).getBytes(UTF_8)));
     }
 }
