@@ -43,7 +43,8 @@ spec:
                 maxLength: 63
                 type: "string"
               backups:
-                description: "Backups of the database. Redis uses only enabled and retentionDays."
+                description: "Backups of the database. Redis uses only enabled and\
+                  \ retentionDays."
                 properties:
                   bucket:
                     description: "Your own bucket, in which the database creates a\
