@@ -25,6 +25,7 @@ import net.statemesh.api.billing.Pause;
 import net.statemesh.api.domain.CertificateSecrets;
 import net.statemesh.zone.leader.ZoneLease;
 import net.statemesh.zone.plan.gateway.GatewayApi;
+import net.statemesh.zone.plan.project.ProjectEgress;
 import net.statemesh.zone.plan.project.ProjectObjects;
 
 /**
@@ -248,7 +249,8 @@ public final class Roles {
                 rule("", "resourcequotas", "list"),
                 named(rule("", "resourcequotas", "get"), ProjectObjects.NAME),
                 rule("networking.k8s.io", "networkpolicies", "list"),
-                named(rule("networking.k8s.io", "networkpolicies", "get"), ProjectObjects.NAME));
+                named(rule("networking.k8s.io", "networkpolicies", "get"), ProjectObjects.NAME),
+                named(rule("networking.k8s.io", "networkpolicies", "get"), ProjectEgress.NAME));
     }
 
     static Role zoneReader() {
