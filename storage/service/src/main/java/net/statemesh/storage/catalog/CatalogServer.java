@@ -18,7 +18,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import net.statemesh.block.catalog.Catalog;
 import net.statemesh.block.catalog.Command;
-import net.statemesh.block.catalog.CopyPlacement;
 import net.statemesh.block.catalog.VolumeState;
 import net.statemesh.daemon.Daemon;
 import net.statemesh.machine.AtomicFile;
@@ -227,11 +226,7 @@ public final class CatalogServer implements AutoCloseable {
         turnsLed = current.leads() ? turnsLed + 1 : 0;
         if (turnsLed > TURNS_BEFORE_PLANS) {
             current.beginChange(wanted);
-            List<VolumeState> volumes = current.read().volumes();
-            Optional<CopyPlacement> placement = roster.placement(volumes, directory.get());
-            for (Command.Place place : volumes.stream()
-                    .flatMap(volume -> placement.flatMap(known -> known.plan(volume)).stream())
-                    .toList()) {
+            for (Command.Place place : roster.plan(current.read().volumes(), directory.get())) {
                 current.write(place);
                 LOG.info("event=placed volume={} nodes={} leaving={}", place.volume(), place.placed(), place.leaving());
             }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.statemesh.block.catalog.Command;
 import net.statemesh.block.catalog.CopyPlacement;
 import net.statemesh.block.catalog.Host;
 import net.statemesh.block.catalog.VolumeState;
@@ -21,6 +22,9 @@ final class Roster {
     /** The delay before a maintenance primary starts. A moving workload attaches sooner. */
     private static final long UNATTENDED_MILLIS = 5_000;
 
+    /** The time that nodes get to reach a voter that has just started, which may be on a busy machine. */
+    static final long FIRST_REPORT_MILLIS = 20_000;
+
     private static final NodeReport NOTHING = new NodeReport("", 0, 0, Map.of(), Set.of(), Map.of(), Map.of(), false);
 
     private record TimedReport(NodeReport report, long atMillis) {}
@@ -28,6 +32,7 @@ final class Roster {
     private record Attended(long epoch, long atMillis) {}
 
     private final LongSupplier clockMillis;
+    private final long startedAtMillis;
     private final TimedReport never;
     private final Map<String, TimedReport> nodes = new HashMap<>();
     private final Map<String, Attended> attended = new HashMap<>();
@@ -35,7 +40,8 @@ final class Roster {
 
     Roster(LongSupplier clockMillis) {
         this.clockMillis = clockMillis;
-        never = new TimedReport(NOTHING, clockMillis.getAsLong() - UNATTENDED_MILLIS);
+        startedAtMillis = clockMillis.getAsLong();
+        never = new TimedReport(NOTHING, startedAtMillis - UNATTENDED_MILLIS);
     }
 
     synchronized void accept(String node, NodeReport report) {
@@ -60,6 +66,20 @@ final class Roster {
                 .sorted()
                 .map(this::host)
                 .toList();
+    }
+
+    /** Returns the changes of placement that these volumes need. */
+    synchronized List<Command.Place> plan(List<VolumeState> volumes, Directory directory) {
+        return placement(volumes, directory).stream()
+                .flatMap(placement ->
+                        volumes.stream().filter(this::knowsNodesOf).flatMap(volume -> placement.plan(volume).stream()))
+                .toList();
+    }
+
+    /** A node that has not reached this voter yet looks away, although its replica may be in sync. */
+    private boolean knowsNodesOf(VolumeState volume) {
+        return clockMillis.getAsLong() - startedAtMillis >= FIRST_REPORT_MILLIS
+                || volume.copies().placed().stream().allMatch(node -> nodes.containsKey(node) || isGone(node));
     }
 
     /** Returns empty while the zone has unvouched nodes and the controller has not said which they are. */
