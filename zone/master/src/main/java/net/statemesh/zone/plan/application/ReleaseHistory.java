@@ -119,20 +119,20 @@ final class ReleaseHistory {
 
     /**
      * Returns the template with which the master replaces a failed release. If the failed release's pods would stay the
-     * same, its storage or a Secret that has never served is the cause, and the earlier state of both returns too.
+     * same, the earlier storage returns too. A variable gets its earlier value only if its Secret is the last difference
+     * left, and therefore the cause.
      */
     static ApplicationSpec restored(Release failed, Release earlier) {
         ApplicationSpec from = failed.getSpec().template();
         ApplicationSpec to = earlier.getSpec().template();
-        ApplicationSpec restored = RollbackSpec.of(from, to);
-        return Revision.of(restored).equals(Revision.of(from))
-                ? RollbackSpec.of(
-                        from.mapContainers(container -> container.withEnv(List.of())).toBuilder()
-                                .volumes(List.of())
-                                .shared(List.of())
-                                .build(),
-                        to)
-                : restored;
+        ApplicationSpec withoutStorage =
+                from.toBuilder().volumes(List.of()).shared(List.of()).build();
+        return Stream.of(from, withoutStorage)
+                .map(kept -> RollbackSpec.of(kept, to))
+                .filter(restored -> !Revision.of(restored).equals(Revision.of(from)))
+                .findFirst()
+                .orElseGet(() ->
+                        RollbackSpec.of(withoutStorage.mapContainers(container -> container.withEnv(List.of())), to));
     }
 
     /** Returns the failure whose rollback created this release, by keeping something that the earlier one lacked. */
