@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
             "The whole file is verified before anything is changed, and no existing file is overwritten. Start the zone afterwards with 'statemesh up'.",
             "An existing chain is left as it is. Without one, a local zone starts a new chain, and a control machine continues that of the backup.",
             "The backup of a control machine is restored on a machine with the same address, and the zone starts at once. Only then do --binaries, --no-install, --timeout, --membership and --nodes apply.",
-            "Users, logins, deploy tokens, members and invitations keep their access only if the store that --replace moves aside still has them.",
+            "Users, logins, deploy tokens, members, invitations, bucket keys, database passwords, public stores and grants to other projects keep their access only if the store that --replace moves aside still has them.",
             ZoneBucketOptions.HELP
         },
         footer = {
@@ -269,11 +269,13 @@ public final class ZoneRestoreCommand implements Callable<Integer> {
                 List.of(
                         ended.compared()
                                 ? "The revocations in the previous API store were applied."
-                                : "No newer API store was readable, so all users, logins, deploy tokens, members and invitations have ended."));
+                                : "No newer API store was readable, so all users, logins, deploy tokens, members, invitations and grants have ended."));
         note(notes, "These users need new credentials ('statemesh users add NAME --reuse-name')", ended.users());
         note(notes, "These users are blocked ('statemesh users settings')", ended.blocked());
         note(notes, "These members were removed", ended.members());
         note(notes, "These deploy tokens were deleted", ended.deployTokens());
+        note(notes, "These Secrets have new credentials, which clients outside the zone need", ended.credentials());
+        note(notes, "Access for the public or for other projects has ended in these objects", ended.grants());
         return notes;
     }
 

@@ -5,19 +5,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The objects of one API store that give people access.
+ * The objects of one API store that give access or that use it.
  *
  * @param origin the UID of the zone's namespace, which a store shares with its backups but not with a new, empty store
  * @param objects by their namespace and name
  */
-record AccessObjects(String origin, Map<AccessKind, Map<String, ObjectNode>> objects) {
+record AccessObjects(String origin, Map<AccessKind, SortedMap<String, ObjectNode>> objects) {
     /** An API store in which no controller acts. Every write can be repeated. */
     interface Store {
         String origin() throws IOException;
@@ -32,9 +34,9 @@ record AccessObjects(String origin, Map<AccessKind, Map<String, ObjectNode>> obj
     }
 
     static AccessObjects in(Store store) throws IOException {
-        Map<AccessKind, Map<String, ObjectNode>> objects = new EnumMap<>(AccessKind.class);
+        Map<AccessKind, SortedMap<String, ObjectNode>> objects = new EnumMap<>(AccessKind.class);
         for (AccessKind kind : AccessKind.values()) {
-            Map<String, ObjectNode> byKey = new TreeMap<>();
+            SortedMap<String, ObjectNode> byKey = new TreeMap<>();
             store.list(kind).stream().filter(kind::includes).forEach(object -> byKey.put(key(object), object));
             objects.put(kind, byKey);
         }
@@ -42,13 +44,26 @@ record AccessObjects(String origin, Map<AccessKind, Map<String, ObjectNode>> obj
     }
 
     Collection<ObjectNode> all(AccessKind kind) {
-        return objects.getOrDefault(kind, Map.of()).values();
+        return byKey(kind).values();
+    }
+
+    Collection<ObjectNode> inProject(AccessKind kind, String project) {
+        return byKey(kind)
+                .subMap(project + "/", project + "/" + Character.MAX_VALUE)
+                .values();
+    }
+
+    Optional<ObjectNode> named(AccessKind kind, String namespace, String name) {
+        return Optional.ofNullable(byKey(kind).get(namespace + "/" + name));
+    }
+
+    private SortedMap<String, ObjectNode> byKey(AccessKind kind) {
+        return objects.getOrDefault(kind, Collections.emptySortedMap());
     }
 
     /** Returns the object of the same name, unless it is being deleted. */
     Optional<ObjectNode> namesake(AccessKind kind, JsonNode other) {
-        return Optional.ofNullable(objects.getOrDefault(kind, Map.of()).get(key(other)))
-                .filter(object -> !isDeleted(object));
+        return named(kind, namespace(other), name(other)).filter(object -> !isDeleted(object));
     }
 
     /** Returns the same object, and not a later one of its name. */

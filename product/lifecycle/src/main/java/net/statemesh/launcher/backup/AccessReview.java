@@ -6,13 +6,18 @@ import static net.statemesh.launcher.backup.AccessObjects.name;
 import static net.statemesh.launcher.backup.AccessObjects.namespace;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.statemesh.api.access.ConsoleNames;
@@ -25,9 +30,15 @@ import net.statemesh.cli.client.TokenAccounts;
 /**
  * Decides which access of a backup stays: only that which the zone's newer API store still has. Without that store,
  * any of it may have been revoked, so none stays. Projects then keep their primary owner, who has no access until the
- * administrator adds or unblocks the user. Pure.
+ * administrator adds or unblocks the user. It does no I/O.
  */
 final class AccessReview {
+    private static final int SECRET_BYTES = 20;
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final Pattern ACCOUNTS = Pattern.compile("system:serviceaccounts?:([^:]+)(?::.+)?");
+    private static final Set<String> EVERYONE =
+            Set.of("system:serviceaccounts", "system:authenticated", "system:unauthenticated");
+
     private final AccessObjects backup;
     private final Optional<AccessObjects> newer;
     private final List<Change> changes = new ArrayList<>();
@@ -35,6 +46,8 @@ final class AccessReview {
     private final Set<String> blocked = new TreeSet<>();
     private final Set<String> members = new TreeSet<>();
     private final Set<String> deployTokens = new TreeSet<>();
+    private final Set<String> credentials = new TreeSet<>();
+    private final Set<String> grants = new TreeSet<>();
 
     private record Change(AccessKind kind, ObjectNode object, boolean deletes) {}
 
@@ -49,6 +62,12 @@ final class AccessReview {
                     backup.all(kind).forEach(binding -> reviewBinding(kind, binding));
                 case LOGIN_OR_INVITATION, TOKEN_SECRET -> unconfirmed(kind).forEach(secret -> delete(kind, secret));
                 case ACCOUNT -> unconfirmed(kind).forEach(this::endAccount);
+                case IMAGE_ROLE -> backup.all(kind).forEach(this::reviewImageRole);
+                case BUCKET -> backup.all(kind).forEach(bucket -> reviewStore(kind, bucket, "publicRead"));
+                case DATABASE -> backup.all(kind).forEach(database -> reviewStore(kind, database, "publicAccess"));
+                case APPLICATION, VIRTUAL_MACHINE -> backup.all(kind).forEach(workload -> reviewPeers(kind, workload));
+                case SECRET -> backup.all(AccessKind.PROJECT).forEach(project -> reviewCredentials(name(project)));
+                case FILE_SYSTEM, CLAIM, POD -> {}
             }
         }
     }
@@ -70,7 +89,9 @@ final class AccessReview {
                 List.copyOf(users),
                 List.copyOf(blocked),
                 List.copyOf(members),
-                List.copyOf(deployTokens));
+                List.copyOf(deployTokens),
+                List.copyOf(credentials),
+                List.copyOf(grants));
     }
 
     private Stream<ObjectNode> unconfirmed(AccessKind kind) {
@@ -152,11 +173,12 @@ final class AccessReview {
                 .filter(later -> later.path("roleRef").equals(binding.path("roleRef")))
                 .stream()
                 .flatMap(later -> later.path("subjects").valueStream())
-                .flatMap(subject -> userOf(subject).stream())
+                .flatMap(subject -> grantee(binding, subject).stream())
                 .collect(Collectors.toSet());
         List<JsonNode> kept = binding.path("subjects")
                 .valueStream()
-                .filter(subject -> userOf(subject).map(confirmed::contains).orElse(true))
+                .filter(subject ->
+                        grantee(binding, subject).map(confirmed::contains).orElse(true))
                 .toList();
         if (kept.size() == binding.path("subjects").size()) {
             return;
@@ -165,6 +187,8 @@ final class AccessReview {
                 binding.at("/metadata/labels").path(ProjectRole.MEMBER_LABEL).asText();
         if (!member.isEmpty()) {
             members.add(namespace(binding) + "/" + member);
+        } else if (isProject(namespace(binding))) {
+            endGrant(kind, binding);
         }
         if (kept.isEmpty() || !member.isEmpty()) {
             delete(kind, binding);
@@ -173,6 +197,104 @@ final class AccessReview {
             next.putArray("subjects").addAll(kept);
             put(kind, next);
         }
+    }
+
+    /** Returns the user or the outsider that a subject names. The zone's components and the project's accounts are neither. */
+    private Optional<String> grantee(JsonNode binding, JsonNode subject) {
+        String name = subject.path("kind").asText().equals("ServiceAccount")
+                ? "system:serviceaccount:" + subject.path("namespace").asText() + ":"
+                        + subject.path("name").asText()
+                : subject.path("name").asText();
+        Matcher accounts = ACCOUNTS.matcher(name);
+        String home = accounts.matches() ? accounts.group(1) : "";
+        boolean isOutsider = isProject(namespace(binding))
+                && !home.equals(namespace(binding))
+                && (EVERYONE.contains(name) || home.equals(UserNames.NAMESPACE) || isProject(home));
+        return userOf(subject).or(() -> Optional.of(name).filter(_ -> isOutsider));
+    }
+
+    /** A role can lose a repository while its bindings stay. Without the newer store, those bindings end. */
+    private void reviewImageRole(ObjectNode role) {
+        if (newer.isEmpty() || !isProject(namespace(role))) {
+            return;
+        }
+        Optional<ObjectNode> later = newer.get().namesake(AccessKind.IMAGE_ROLE, role);
+        if (later.isEmpty()) {
+            delete(AccessKind.IMAGE_ROLE, role);
+        } else if (!later.get().path("rules").equals(role.path("rules"))) {
+            put(AccessKind.IMAGE_ROLE, role.deepCopy().set("rules", later.get().path("rules")));
+        }
+    }
+
+    /** @param publicField the field of the spec that opens the store to the public */
+    private void reviewStore(AccessKind kind, ObjectNode store, String publicField) {
+        JsonNode later = laterSpec(kind, store);
+        ObjectNode next = store.deepCopy();
+        if (store.path("spec").path(publicField).asBoolean()
+                && !later.path(publicField).asBoolean()) {
+            next.withObject("/spec").put(publicField, false);
+            endGrant(kind, store);
+        }
+        // The logins come from the newer store, and another nonce would rotate them again.
+        for (String field : List.of("passwordNonce", "keepOldPasswordSeconds")) {
+            if (later.has(field)) {
+                next.withObject("/spec").set(field, later.path(field));
+            }
+        }
+        changeSpec(kind, store, next);
+    }
+
+    private void reviewPeers(AccessKind kind, ObjectNode workload) {
+        List<JsonNode> confirmed =
+                laterSpec(kind, workload).at("/access/from").valueStream().toList();
+        JsonNode peers = workload.at("/spec/access/from");
+        List<JsonNode> kept = peers.valueStream()
+                .filter(peer -> !peer.asText().contains("/")
+                        || peer.asText().startsWith(namespace(workload) + "/")
+                        || confirmed.contains(peer))
+                .toList();
+        if (kept.size() < peers.size()) {
+            ObjectNode next = workload.deepCopy();
+            next.withObject("/spec/access").putArray("from").addAll(kept);
+            endGrant(kind, workload);
+            changeSpec(kind, workload, next);
+        }
+    }
+
+    private void reviewCredentials(String project) {
+        CredentialReview review = new CredentialReview(project, backup, newer, AccessReview::newSecret);
+        review.secrets().forEach(secret -> put(AccessKind.SECRET, secret));
+        review.stalePods().forEach(pod -> delete(AccessKind.POD, pod));
+        review.renewed().forEach(secret -> credentials.add(project + "/" + secret));
+    }
+
+    private static String newSecret() {
+        byte[] bytes = new byte[SECRET_BYTES];
+        RANDOM.nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    private JsonNode laterSpec(AccessKind kind, JsonNode object) {
+        return newer.flatMap(store -> store.same(kind, object))
+                .map(later -> later.path("spec"))
+                .orElse(MissingNode.getInstance());
+    }
+
+    /** Controllers skip a generation that they have observed, and a store's file does not count them itself. */
+    private void changeSpec(AccessKind kind, ObjectNode before, ObjectNode next) {
+        if (!next.equals(before)) {
+            next.withObject("/metadata")
+                    .put("generation", before.at("/metadata/generation").asLong() + 1);
+            put(kind, next);
+        }
+    }
+
+    private void endGrant(AccessKind kind, JsonNode object) {
+        grants.add(namespace(object) + "/" + kind.plural() + "/" + name(object));
+    }
+
+    private boolean isProject(String namespace) {
+        return backup.named(AccessKind.PROJECT, "", namespace).isPresent();
     }
 
     private static Optional<String> userOf(JsonNode subject) {

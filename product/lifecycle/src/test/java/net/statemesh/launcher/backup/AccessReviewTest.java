@@ -3,11 +3,14 @@ package net.statemesh.launcher.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Listable;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -22,16 +25,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.statemesh.api.ApiGroup;
+import net.statemesh.api.ObjectMetadata;
+import net.statemesh.api.SecretData;
 import net.statemesh.api.SystemNames;
 import net.statemesh.api.access.ProjectRole;
 import net.statemesh.api.access.UserNames;
+import net.statemesh.api.application.Application;
+import net.statemesh.api.bucket.Bucket;
+import net.statemesh.api.bucket.BucketSecret;
+import net.statemesh.api.database.Database;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.project.Suspension;
+import net.statemesh.api.volume.BackupAccess;
 import net.statemesh.cli.access.Logins;
 import net.statemesh.kube.embedded.store.StoreFile;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.role.RoleClient;
 import net.statemesh.machine.FreePorts;
+import net.statemesh.machine.Json;
 import net.statemesh.machine.Parts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +53,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Backs up a real API server, revokes access, and restores the backup as each kind of zone does. */
 class AccessReviewTest {
+    private static final String KEY = BucketSecret.SECRET_ACCESS_KEY;
     private static final String WALLET = "0x" + "ab".repeat(20);
     private static final List<String> ACCOUNTS = List.of(
             "statemesh-users/alice",
@@ -68,8 +80,11 @@ class AccessReviewTest {
     void backUpAndRevoke() throws IOException {
         folder = new ZoneFolder(root.resolve("zone"));
         start();
-        client.load(Project.class.getResourceAsStream("/net/statemesh/api/crd/projects.yaml"))
-                .create();
+        for (String kind :
+                List.of("projects", "buckets", "databases", "applications", "virtualmachines", "filesystems")) {
+            client.load(Project.class.getResourceAsStream("/net/statemesh/api/crd/" + kind + ".yaml"))
+                    .create();
+        }
         for (String namespace : List.of(SystemNames.NAMESPACE, UserNames.NAMESPACE, "shop")) {
             create("v1", "Namespace", "/" + namespace, "", "");
         }
@@ -140,7 +155,9 @@ class AccessReviewTest {
                         List.of("bob"),
                         List.of("mallory"),
                         List.of("shop/" + WALLET, "shop/bob"),
-                        List.of("shop/old")));
+                        List.of("shop/old"),
+                        List.of(),
+                        List.of()));
         assertThat(ACCOUNTS)
                 .filteredOn(this::authenticates)
                 .containsExactly("statemesh-users/alice", "shop/deploy-token-ci", "shop/worker");
@@ -164,6 +181,142 @@ class AccessReviewTest {
                 .doesNotContain("deploy-token-ci");
         assertThat(project().get().getSpec().owner()).isEqualTo(WALLET);
         assertThat(blocked()).isEqualTo(WALLET);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void rotatedKeysAndEndedGrantsStaySo(Way way) throws IOException {
+        backUpAndCloseStores();
+
+        EndedAccess ended = restore(way, true);
+
+        assertThat(ended.credentials()).containsExactly("shop/bucket.photos.reader");
+        assertThat(ended.grants())
+                .containsExactly("shop/applications/web", "shop/buckets/photos", "shop/rolebindings/images-for-blog");
+        assertThat(entry("bucket.photos.default", KEY)).isEqualTo("rotated");
+        assertThat(entry("bucket.photos.reader", KEY)).matches("[a-z0-9]{40}");
+        assertThat(entry("database.main", "PASSWORD")).isEqualTo("second");
+        assertThat(entry("database.main.server", "state.json")).isEqualTo(logins("second"));
+        assertThat(spec("databases/main").path("passwordNonce").asText()).isEqualTo("2");
+        assertThat(spec("databases/main").path("publicAccess").asBoolean()).isTrue();
+        assertThat(spec("buckets/photos").path("publicRead").asBoolean()).isFalse();
+        assertThat(spec("applications/web").at("/access/from")).hasToString("[\"worker\",\"blog/kept\"]");
+        assertThat(names(client.rbac().roleBindings().inNamespace("shop"))).containsExactly("alice", "own");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withoutItCredentialsChangeInEveryCopyAndGrantsEnd(Way way) throws IOException {
+        backUpAndCloseStores();
+
+        EndedAccess ended = restore(way, false);
+
+        String key = entry("bucket.photos.default", KEY);
+        String password = entry("database.main", "PASSWORD");
+        assertThat(List.of(key, password)).allMatch(value -> value.matches("[a-z0-9]{40}"));
+        assertThat(entry(BackupAccess.SECRET, "folder"))
+                .isEqualTo(Json.text(new BackupAccess("region", "id", key, "original")));
+        assertThat(entry("database.main", "DATABASE_URL")).isEqualTo("postgres://app_a:" + password + "@db");
+        assertThat(entry("database.main.server", "state.json")).isEqualTo(logins(password));
+        assertThat(ended.credentials()).hasSize(3);
+        assertThat(spec("databases/main").path("publicAccess").asBoolean()).isFalse();
+        assertThat(spec("applications/web").at("/access/from")).hasToString("[\"worker\"]");
+        assertThat(names(client.rbac().roleBindings().inNamespace("shop"))).containsExactly("own");
+        assertThat(names(client.pods().inNamespace("shop"))).containsExactly("unrelated");
+    }
+
+    private void backUpAndCloseStores() throws IOException {
+        String version = ApiGroup.GROUP + "/" + ApiGroup.VERSION;
+        create(version, "Project", "/blog", "", "spec: {}");
+        create(
+                version,
+                "Bucket",
+                "shop/photos",
+                "",
+                "spec: {publicRead: true, keys: [{name: default}, {name: reader}]}");
+        create(version, "Database", "shop/main", "", "spec: {publicAccess: true}");
+        create(
+                version,
+                "Application",
+                "shop/web",
+                "",
+                "spec: {containers: [{name: web, image: web}], access: {from: [worker, blog/kept, blog/ended]}}");
+        Map.of("user", "database.main", "unrelated", "other").forEach((pod, secret) -> {
+            create(
+                    "v1",
+                    "Pod",
+                    "shop/" + pod,
+                    "",
+                    "spec: {serviceAccountName: worker, containers: [{name: web, image: web, envFrom: [{secretRef: {name: %s}}]}]}"
+                            .formatted(secret));
+            HasMetadata owner = client.resources(Application.class)
+                    .inNamespace("shop")
+                    .withName("web")
+                    .get();
+            client.pods().inNamespace("shop").withName(pod).edit(stored -> {
+                stored.addOwnerReference(owner);
+                return stored;
+            });
+        });
+        Map.of("own", "shop", "images-for-blog", "blog")
+                .forEach((name, project) -> create(
+                        "rbac.authorization.k8s.io/v1", "RoleBinding", "shop/" + name, "", """
+                        roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: statemesh-image-puller}
+                        subjects: [{kind: Group, name: 'system:serviceaccounts:%s'}]
+                        """.formatted(project)));
+        store("bucket.photos.default", Map.of(KEY, "original"));
+        store("bucket.photos.reader", Map.of(KEY, "revoked"));
+        store(
+                BackupAccess.SECRET,
+                Map.of("folder", Json.text(new BackupAccess("region", "id", "original", "original"))));
+        storePassword("first");
+        backup = StoreFile.copy(folder.master(), Files.createDirectory(root.resolve("stores")));
+
+        store("bucket.photos.default", Map.of(KEY, "rotated"));
+        storePassword("second");
+        patch(Bucket.class, "photos", "{'publicRead': false, 'keys': [{'name': 'default'}]}");
+        patch(Database.class, "main", "{'passwordNonce': '2'}");
+        patch(Application.class, "web", "{'access': {'from': ['blog/kept']}}");
+        client.rbac()
+                .roleBindings()
+                .inNamespace("shop")
+                .withName("images-for-blog")
+                .delete();
+    }
+
+    private void storePassword(String password) {
+        store("database.main", Map.of("PASSWORD", password, "DATABASE_URL", "postgres://app_a:" + password + "@db"));
+        store("database.main.server", Map.of("state.json", logins(password)));
+    }
+
+    private static String logins(String password) {
+        return Json.text(Map.of("logins", Map.of("current", Map.of("password", password))));
+    }
+
+    private void store(String name, Map<String, String> entries) {
+        client.resource(new SecretBuilder()
+                        .withMetadata(ObjectMetadata.named("shop", name))
+                        .withData(SecretData.encode(entries))
+                        .build())
+                .createOr(NonDeletingOperation::update);
+    }
+
+    private String entry(String secret, String name) {
+        return SecretData.entry(
+                client.secrets().inNamespace("shop").withName(secret).get(), name);
+    }
+
+    private void patch(Class<? extends HasMetadata> type, String name, String spec) {
+        client.resources(type)
+                .inNamespace("shop")
+                .withName(name)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": " + spec.replace('\'', '"') + "}");
+    }
+
+    private JsonNode spec(String path) {
+        return Json.treeOrMissing(
+                        client.raw("/apis/" + ApiGroup.GROUP + "/" + ApiGroup.VERSION + "/namespaces/shop/" + path))
+                .path("spec");
     }
 
     @Test

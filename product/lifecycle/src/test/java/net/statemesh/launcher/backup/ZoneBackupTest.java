@@ -190,7 +190,7 @@ class ZoneBackupTest {
                         true,
                         "",
                         List.of(),
-                        new EndedAccess(false, List.of(), List.of(), List.of(), List.of())));
+                        new EndedAccess(false, List.of(), List.of(), List.of(), List.of(), List.of(), List.of())));
         try (ObjectStore store = ObjectStore.open(empty.master())) {
             assertThat(store.get(VOLUME_KEY).tree().at("/data/key").asText()).isEqualTo("the volume key");
             assertThat(store.get(NODE_SET)).isNull();

@@ -18,6 +18,9 @@ public final class BucketSecret {
      */
     public static final String LEAKED = ApiGroup.GROUP + "/leaked";
 
+    /** This annotation has the nonce of the key for which the credentials were issued. */
+    public static final String NONCE = ApiGroup.GROUP + "/nonce";
+
     public static final String ACCESS_KEY_ID = "AWS_ACCESS_KEY_ID";
     public static final String SECRET_ACCESS_KEY = "AWS_SECRET_ACCESS_KEY";
     public static final String REGION = "AWS_REGION";

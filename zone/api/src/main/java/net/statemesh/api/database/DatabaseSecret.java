@@ -34,6 +34,9 @@ public final class DatabaseSecret {
 
     public static final String SECRET_KEY = "AWS_SECRET_ACCESS_KEY";
 
+    /** The entry of {@link DatabaseNames#serverSecret} that has the logins, as JSON. */
+    public static final String STATE = "state.json";
+
     private static final String PREFIX = "database.";
 
     private DatabaseSecret() {}

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import net.statemesh.api.ApiGroup;
 import net.statemesh.api.ObjectMetadata;
 import net.statemesh.api.SecretData;
 import net.statemesh.api.application.Absent;
@@ -32,8 +31,6 @@ import net.statemesh.zone.plan.files.MountSecret;
  * its credentials only from a file system's copy.
  */
 final class KeySecrets {
-    private static final String NONCE = ApiGroup.GROUP + "/nonce";
-
     private final KubernetesClient client;
     private final Map<String, Secret> present = new HashMap<>();
 
@@ -106,7 +103,7 @@ final class KeySecrets {
     }
 
     private static String nonceOf(Secret secret) {
-        return Absent.map(secret.getMetadata().getAnnotations()).getOrDefault(NONCE, "");
+        return Absent.map(secret.getMetadata().getAnnotations()).getOrDefault(BucketSecret.NONCE, "");
     }
 
     /** Returns the names of the bucket's keys that have a Secret. */
@@ -124,7 +121,7 @@ final class KeySecrets {
                 .withNamespace(bucket.getMetadata().getNamespace())
                 .withName(name)
                 .addToLabels(BucketSecret.LABEL, bucket.name())
-                .addToAnnotations(NONCE, key.nonce())
+                .addToAnnotations(BucketSecret.NONCE, key.nonce())
                 .addToOwnerReferences(ObjectMetadata.controllerReference(bucket))
                 .endMetadata()
                 .withData(SecretData.encode(address.secretEntries(credentials)))

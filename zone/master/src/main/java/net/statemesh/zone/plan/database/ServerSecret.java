@@ -9,6 +9,7 @@ import java.util.Optional;
 import net.statemesh.api.SecretData;
 import net.statemesh.api.database.Database;
 import net.statemesh.api.database.DatabaseNames;
+import net.statemesh.api.database.DatabaseSecret;
 import net.statemesh.databases.declaration.Declaration.Repository;
 import net.statemesh.machine.Json;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,6 @@ record ServerSecret(
         String uid, String token, Logins logins, @Nullable Repository repository) {
     static final String TOKEN = "token";
 
-    private static final String STATE = "state.json";
-
     ServerSecret {
         Objects.requireNonNull(logins);
         if (!token.matches("[A-Za-z0-9]{8,128}")) {
@@ -35,7 +34,7 @@ record ServerSecret(
 
     static Optional<ServerSecret> of(Database database, DatabaseObservation.Surroundings project) {
         return project.secret(DatabaseNames.serverSecret(database.name()))
-                .flatMap(secret -> parse(secret, STATE, ServerSecret.class))
+                .flatMap(secret -> parse(secret, DatabaseSecret.STATE, ServerSecret.class))
                 .filter(stored -> database.getMetadata().getUid().equals(stored.uid()));
     }
 
@@ -50,7 +49,7 @@ record ServerSecret(
     }
 
     Map<String, String> entries() {
-        return Map.of(TOKEN, token, STATE, Json.text(this));
+        return Map.of(TOKEN, token, DatabaseSecret.STATE, Json.text(this));
     }
 
     @Override
