@@ -6,7 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
-/** Pauses one thread while it competes for a CPU, because its nice value has no effect on other cgroups. */
+/**
+ * Pauses one thread while it competes for a CPU, because its nice value has no effect on other cgroups.
+ *
+ * <p>At nice 19, the thread would also stall the JVM's safepoints, and with them the heartbeats.
+ */
 final class CpuYield {
     static final long MAX_PAUSE_NANOS = 1_000_000_000;
 

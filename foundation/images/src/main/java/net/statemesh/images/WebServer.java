@@ -14,8 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Copies the host's Apache httpd, its modules and their libraries into an image (ADR 22). The package {@value #PACKAGE}
- * starts no service on the host.
+ * Copies the host's Apache httpd, its modules and their libraries into an image. The package {@value #PACKAGE} starts
+ * no service on the host.
+ *
+ * <p>The packages of nginx and lighttpd start one, and BusyBox httpd reads configuration from the served folder.
  */
 final class WebServer {
     static final String PACKAGE = "apache2-bin";

@@ -7,6 +7,9 @@
  * {@link net.statemesh.images.DockerfileBuild} runs buildah. {@link net.statemesh.images.Registry} is the registry
  * client, including token authentication. {@link net.statemesh.images.RegistryStorage} garbage-collects the files of a
  * running registry. Start with {@code Registry}.
+ *
+ * <p>Plain folders are packed without buildah, which would need a package and a user namespace or root. Builds are
+ * reproducible, so a file's modification time derives from its content, and static sites are revalidated by ETag alone.
  */
 @NullMarked
 package net.statemesh.images;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves SHA-256 and AES-GCM to the Amazon Corretto Crypto Provider when a process has much data to hash or to send
- * (ADR 129). The JDK uses the CPU's instructions for them only with the optimizing compiler, which most of our
- * processes turn off. If the provider is missing or fails its self-tests, the JDK's implementations stay in use.
+ * (ADR 56). The JDK uses the CPU's instructions for them only with the optimizing compiler, which most of our processes
+ * turn off. If the provider is missing or fails its self-tests, the JDK's implementations stay in use.
  */
 public final class NativeCryptography {
     /** The JDK processes less data than this in the time that the provider takes to load. */

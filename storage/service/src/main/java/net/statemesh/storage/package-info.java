@@ -4,7 +4,8 @@
  * voter of the volume catalog, and the CSI driver. It does not use the Kubernetes API, so volumes keep working while
  * the control plane is unavailable.
  *
- * <p>Start with {@link net.statemesh.storage.StorageService}. docs/internals/storage.md describes the design.
+ * <p>Start with {@link net.statemesh.storage.StorageService}. The module {@code storage/block} has the replication
+ * rules.
  */
 @NullMarked
 package net.statemesh.storage;

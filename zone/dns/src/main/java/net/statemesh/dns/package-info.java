@@ -5,6 +5,9 @@
  *
  * <p>Start at {@code Authority} for internal names and {@code PublicZone} for public ones. {@code Replies} builds the
  * messages.
+ *
+ * <p>An unknown internal name always gets NXDOMAIN, because an empty response makes musl stop before its last search
+ * domain.
  */
 @NullMarked
 package net.statemesh.dns;

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies a batch of changes to a stored trie, and hashes each affected node once. Keys are 32-byte hashes. Nodes are
- * stored by their path from the root (their <em>place</em>), so a new node overwrites the old one and leaves no garbage
- * (ADR 37).
+ * stored by their path from the root (their <em>place</em>), so a new node overwrites the old one and leaves no
+ * garbage.
  *
  * <p>The first pass descends with the sorted entries and gives each child its range. It marks every node that it loads
  * as deleted, and splits or merges nodes as needed. The second pass encodes the changed nodes bottom-up and records

@@ -30,8 +30,8 @@ import net.statemesh.console.zone.Changes;
 import net.statemesh.console.zone.ZoneAccess;
 
 /**
- * Links that make one person a member of a project (ADR 162). Each is a Secret in the users' namespace, which no member
- * can write, and is named after the digest of its code.
+ * Links that make one person a member of a project. Each is a Secret in the users' namespace, which no member can
+ * write, and is named after the digest of its code.
  */
 public record Invitations(ZoneAccess zone, InstantSource clock) {
     public static final int MAX_DAYS = 30;

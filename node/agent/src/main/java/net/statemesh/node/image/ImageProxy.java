@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The kubelet's CRI image service (ADR 149). containerd gives cached content to any image that names its digest, so
- * this proxy reports an image only under the repositories that have served all of it.
+ * The kubelet's CRI image service. containerd gives cached content to any image that names its digest, so this proxy
+ * reports an image only under the repositories that have served all of it.
  */
 public final class ImageProxy {
     private static final Logger LOG = LoggerFactory.getLogger(ImageProxy.class);

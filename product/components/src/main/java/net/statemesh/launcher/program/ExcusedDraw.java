@@ -16,7 +16,11 @@ import net.statemesh.contracts.ElectionOdds.Candidate;
 import net.statemesh.contracts.Tower;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats one election for the towers with an excused pause, with the odds that they would have had without it (ADR 148). */
+/**
+ * Repeats one election for the towers with an excused pause, with the odds that they would have had without it.
+ *
+ * <p>A guaranteed place would let operators pause to avoid the draw.
+ */
 final class ExcusedDraw {
     /** A tower that wins this many draws in a row from outside the node set gains nothing from being a member. */
     private static final int MAX_DRAWS = 100;

@@ -18,7 +18,7 @@ import net.statemesh.launcher.shared.SharedProcess;
 import net.statemesh.node.pod.KubeletShutdown;
 import net.statemesh.node.volume.KubeletVolumes;
 
-/** Stops an enrolled node's pods and releases its volumes when systemd shuts the machine down (ADR 142). */
+/** Stops an enrolled node's pods and releases its volumes when systemd shuts the machine down. */
 public final class NodeShutdownProgram implements Program {
     private static final String NAME = "node-shutdown";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where everything of one zone lives; the layout is written down in ARCHITECTURE.md.
+ * The paths in the folder of one zone. docs/formats.md#zone-folder describes the layout.
  *
  * @param root absolute path of the zone folder without symbolic links: the kernel names mounts by it
  */

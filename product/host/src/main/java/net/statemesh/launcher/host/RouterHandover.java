@@ -18,7 +18,7 @@ import net.statemesh.cluster.service.ServiceState;
 import net.statemesh.cluster.service.Services;
 import net.statemesh.machine.HttpCall;
 
-/** Replaces a changed router without refusing a connection: a standby router serves the same ports meanwhile (ADR 142). */
+/** Replaces a changed router without refusing a connection: a standby router serves the same ports meanwhile. */
 public final class RouterHandover implements Services {
     public static final String ROUTER = "ingress";
     public static final int STATUS_PORT = 19_631;

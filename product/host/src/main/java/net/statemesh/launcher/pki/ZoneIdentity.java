@@ -6,7 +6,7 @@ import net.statemesh.identity.Subject;
 import net.statemesh.identity.Usage;
 
 /**
- * One identity of the zone CA, as the table in ARCHITECTURE.md says.
+ * One identity that the zone CA issues.
  *
  * @param name of its files in pki/
  * @param addresses IP addresses that its server certificate is valid for

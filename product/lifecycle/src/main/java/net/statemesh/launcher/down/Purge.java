@@ -14,7 +14,7 @@ import net.statemesh.launcher.LauncherErrors;
 import net.statemesh.launcher.folder.ZoneFolder;
 import net.statemesh.launcher.pki.ZonePki;
 
-/** Removes the data of a zone that was stopped: what a zone makes (ARCHITECTURE.md) and nothing else. */
+/** Removes the data of a zone that was stopped: what a zone makes (docs/formats.md#zone-folder) and nothing else. */
 public final class Purge {
     private static final Pattern OWN = Pattern.compile(
             "zone\\.json|ca\\.crt|kubeconfig|prometheus\\.yml|chain\\.json|edge\\.json|account\\.key|prometheus|pki|master|ingress|region|registry|billing|postgres|nodes|chain|bridge|logs|run|kubernetes"

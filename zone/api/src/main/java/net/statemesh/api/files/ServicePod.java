@@ -32,7 +32,7 @@ public final class ServicePod {
                                 "-XX:-UsePerfData",
                                 "-Xms16m",
                                 "-Xmx256m",
-                                // Only sustained load reaches the optimizing compiler; the start does not (ADR 119).
+                                // Only sustained load reaches the optimizing compiler; the start does not (ADR 127).
                                 "-XX:Tier4InvocationThreshold=50000",
                                 "-XX:Tier4MinInvocationThreshold=6000",
                                 "-XX:Tier4CompileThreshold=150000",

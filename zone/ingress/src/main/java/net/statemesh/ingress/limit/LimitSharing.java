@@ -17,8 +17,8 @@ import net.statemesh.daemon.DatagramLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges the usage of rate limits with the zone's other routers (ADR 134). No request waits for it, and a lost report
- * is not repeated.
+ * Exchanges the usage of rate limits with the zone's other routers. No request waits for it, and a lost report is not
+ * repeated.
  */
 public final class LimitSharing implements AutoCloseable, MeterBinder {
     static final Duration PERIOD = Duration.ofMillis(100);

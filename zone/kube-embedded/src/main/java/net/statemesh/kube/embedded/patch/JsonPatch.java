@@ -9,7 +9,12 @@ import java.util.Comparator;
 import net.statemesh.kube.embedded.object.Json;
 import net.statemesh.kube.embedded.status.ApiException;
 
-/** JSON Patch (RFC 6902). ADR 24 explains why no library is used. */
+/**
+ * JSON Patch (RFC 6902).
+ *
+ * <p>No library is used, because patches come from untrusted users. zjsonpatch does not limit the size of copies,
+ * unescapes pointers twice, and does not compare numbers by value.
+ */
 public final class JsonPatch {
     /** As in Kubernetes. */
     static final int MAX_OPERATIONS = 10_000;

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A journal in one SQLite file, whose write-ahead log is synced at every commit (ADR 3). The table {@code objects}
- * holds current versions, {@code past} holds replaced large versions, and {@code counter} holds the last revision. All
- * calls synchronize on one connection.
+ * A journal in one SQLite file, whose write-ahead log is synced at every commit. The table {@code objects} holds
+ * current versions, {@code past} holds replaced large versions, and {@code counter} holds the last revision. All calls
+ * synchronize on one connection.
  */
 final class SqliteJournal implements Journal {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteJournal.class);

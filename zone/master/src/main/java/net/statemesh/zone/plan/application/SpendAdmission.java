@@ -14,8 +14,8 @@ import net.statemesh.api.price.Reservation;
 import net.statemesh.api.project.SpendBudget;
 
 /**
- * Decides how many replicas of an application its project's spend limit admits (ADR 126). Only an increase of the
- * replica count is checked, so an admitted replica can always be replaced or updated. Pure.
+ * Decides how many replicas of an application its project's spend limit admits. Only an increase of the replica count
+ * is checked, so an admitted replica can always be replaced or updated. Pure.
  *
  * @param applications returns all applications of the project
  * @param pods returns all pods of the project
