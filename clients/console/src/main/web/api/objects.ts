@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The browser talks to the project's object server itself, so no object passes the console's server or its origin (ADR 162).
+// The browser talks to the project's object server itself, so no object passes the console's server or its origin (ADR 113).
 
 import { asAttachment, type BucketAccess, type Hashes, parseListing, presign, xmlText } from "../core/objects";
 import { Problem } from "../core/problem";

@@ -5,7 +5,7 @@ import {PaymentsV2} from "../../../main/solidity/v2/PaymentsV2.sol";
 import {Roots} from "../../../main/solidity/v2/Roots.sol";
 import {Deposits, Fixture, Pots} from "./Fixture.sol";
 
-/// @notice Each test is named after a dishonest party in the table of ADR 128, and shows exactly what that party gains.
+/// @notice Each test is named after a dishonest party in the table of docs/money/settlement.md, and shows exactly what that party gains.
 contract BoundsTest is Fixture {
     uint256 private constant ALICE_KEY = 1;
     uint256 private constant BOB_KEY = 2;
