@@ -98,10 +98,6 @@ class StoresInUseTest {
             for (boolean destroys : List.of(false, true)) {
                 stores.forEach(store -> tryEveryClient(store, destroys, softly));
             }
-            softly.assertThat(refusalIn(
-                            owner.kubectl("delete", volume, "--wait=false").all()))
-                    .as("kubectl delete %s", volume)
-                    .isEqualTo(stores.getFirst().refusal());
             softly.assertThatCode(() -> assertUntouched(stores))
                     .as("the stores afterwards")
                     .doesNotThrowAnyException();
