@@ -40,6 +40,7 @@ import net.statemesh.api.database.DatabaseSpec;
 import net.statemesh.api.database.DatabaseStatus;
 import net.statemesh.api.project.Project;
 import net.statemesh.api.volume.Volume;
+import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.databases.declaration.AgentContract;
 import net.statemesh.databases.declaration.Declaration;
 import net.statemesh.databases.declaration.Status;
@@ -198,6 +199,23 @@ class MasterDatabaseTest extends MasterFixture {
 
         assertThat(deleted.refusal(deleted.named("shop"))).contains("Its volume db-shop was purged");
         assertThat(shop().get()).isNull();
+    }
+
+    @Test
+    void aVolumeThatWasRestoredUnderAnotherNameIsNeitherTakenBackNorPurged() {
+        PlayedDeletedStores deleted = new PlayedDeletedStores(zone.admin(), project);
+        shop().delete();
+        await().until(() -> shop().get() == null);
+        Volume claimed = volume.require();
+        claimed.setStatus(VolumeStatus.pending("rescued", "", "", ""));
+        zone.admin().resource(claimed).updateStatus();
+
+        assertThat(deleted.refusal(deleted.named("shop"))).contains("restored as 'rescued'");
+
+        deleted.request(deleted.named("shop"), "purge");
+        await().until(() -> deleted.all().stream()
+                .noneMatch(store -> store.name().startsWith("database-shop-")));
+        assertThat(volume.require().getSpec().purge()).isFalse();
     }
 
     @Test

@@ -3,10 +3,12 @@ package net.statemesh.zone.deleted;
 
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import net.statemesh.api.ConsistentIndex;
 import net.statemesh.api.bucket.Bucket;
 import net.statemesh.api.deleted.DeletedStore;
 import net.statemesh.api.deleted.DeletedStoreStatus;
@@ -83,7 +85,7 @@ public final class DeletedStoreController implements AutoCloseable {
         String project = deleted.getMetadata().getNamespace();
         DeletedStoreStatus.Claim claim = deleted.getStatus().claim();
         // Without a purge, the volume expires by itself, unless the owner has restored it.
-        if (claim != null && deleted.getSpec().purge() && !isClaimedAgain(project, claim)) {
+        if (claim != null && deleted.getSpec().purge() && !hasLaterOwner(deleted, claim)) {
             retention.setPurge(project, claim.volume(), true);
         }
         DeletedStoreStatus.Part part = deleted.getStatus().bucket();
@@ -96,6 +98,24 @@ public final class DeletedStoreController implements AutoCloseable {
         }
         retention.forget(deleted);
         return true;
+    }
+
+    /** Whether the volume was restored by itself, so that its data is no longer that of this store. */
+    private boolean hasLaterOwner(DeletedStore deleted, DeletedStoreStatus.Claim former) {
+        String project = deleted.getMetadata().getNamespace();
+        Instant deletedAt = Instant.parse(deleted.getStatus().deletedAt());
+        for (DeletedStore other :
+                ConsistentIndex.read(cache.deletedStores().getIndexer(), Cache.NAMESPACE_INDEX, project)) {
+            DeletedStoreStatus status = other.getStatus();
+            if (status != null && Instant.parse(status.deletedAt()).isAfter(deletedAt)) {
+                DeletedStoreStatus.Claim claim = status.claim();
+                if (claim != null && claim.volume().equals(former.volume())) {
+                    return true;
+                }
+            }
+        }
+        return isClaimedAgain(project, former)
+                || retention.renamed(project, former).isPresent();
     }
 
     private boolean isClaimedAgain(String project, DeletedStoreStatus.Claim former) {

@@ -24,6 +24,7 @@ import net.statemesh.api.deleted.StoreKind;
 import net.statemesh.api.dependents.Dependent;
 import net.statemesh.api.files.FileSystemNames;
 import net.statemesh.api.project.Suspension;
+import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.zone.cache.ObjectKey;
 import net.statemesh.zone.cache.ZoneCache;
 import net.statemesh.zone.cache.ZoneDependents;
@@ -194,6 +195,11 @@ final class Restoration {
                 throw taken("volume", former.name());
             }
             return !present.isMarkedForDeletion();
+        }
+        VolumeStatus renamed = retention.renamed(project, former).orElse(null);
+        if (renamed != null && renamed.deletedAt().isEmpty()) {
+            // A second claim would never be bound.
+            throw new Refused("Its volume was restored as '" + renamed.claim() + "'. Delete that one first.");
         }
         if (retention.setPurge(project, former.volume(), false)) {
             client.resource(claim(former)).create();

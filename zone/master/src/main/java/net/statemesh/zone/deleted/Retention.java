@@ -30,6 +30,7 @@ import net.statemesh.api.deleted.DeletedStore;
 import net.statemesh.api.deleted.DeletedStoreStatus;
 import net.statemesh.api.deleted.StoreKind;
 import net.statemesh.api.volume.Volume;
+import net.statemesh.api.volume.VolumeStatus;
 import net.statemesh.machine.Json;
 import net.statemesh.zone.cache.ChangeHandler;
 import net.statemesh.zone.cache.ObjectKey;
@@ -185,6 +186,20 @@ public record Retention(KubernetesClient client, ZoneCache cache, Clock clock) {
     /** Returns false if the volume is gone, or is not one of StateMesh's storage. */
     boolean setPurge(String project, String volume, boolean purge) {
         return patchVolume(project, volume, Json.tree(Map.of("spec", Map.of("purge", purge))));
+    }
+
+    /** Returns the status of the volume if the owner has since claimed it under another name. */
+    Optional<VolumeStatus> renamed(String project, DeletedStoreStatus.Claim former) {
+        return client
+                .resources(Volume.class)
+                .inNamespace(project)
+                .withField("metadata.name", former.volume())
+                .list()
+                .getItems()
+                .stream()
+                .findFirst()
+                .map(Volume::getStatus)
+                .filter(status -> !former.name().equals(status.claim()));
     }
 
     /** Returns the copy that {@link #keep} has made. */
