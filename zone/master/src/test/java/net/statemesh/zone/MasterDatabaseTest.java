@@ -213,8 +213,8 @@ class MasterDatabaseTest extends MasterFixture {
         assertThat(deleted.refusal(deleted.named("shop"))).contains("restored as 'rescued'");
 
         deleted.request(deleted.named("shop"), "purge");
-        await().until(() -> deleted.all().stream()
-                .noneMatch(store -> store.name().startsWith("database-shop-")));
+        await().until(() ->
+                deleted.all().stream().noneMatch(store -> store.name().startsWith("database-shop-")));
         assertThat(volume.require().getSpec().purge()).isFalse();
     }
 
