@@ -46,9 +46,10 @@ class DeletedCommandsTest extends EndToEndFixture {
                 .contains("SM-DELETED-002", "database-cache-1", "database-cache-2");
         assertThat(run("deleted", "restore", "bucket/cache").err()).contains("SM-DELETED-001");
 
-        Run restore = run("deleted", "restore", "database-cache-2");
+        Run restore = run("deleted", "restore", "database-cache-2", "--no-wait");
 
         assertThat(restore.code()).as(restore.err()).isZero();
+        await().until(() -> !run("deleted", "list").out().contains("database-cache-2"));
         assertThat(client.resources(Database.class)
                         .withName("cache")
                         .require()

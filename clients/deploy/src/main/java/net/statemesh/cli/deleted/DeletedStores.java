@@ -66,7 +66,7 @@ public record DeletedStores(ApiClient api, String project) {
     }
 
     /**
-     * Plans to bring a store back. The operation ends when its resource exists again, which can be before it is ready.
+     * Plans to bring a store back. The operation ends when the store is ready.
      *
      * @param typed an ID, {@code KIND/NAME} or a name
      * @param timeout null to end the operation as soon as the zone has the request
@@ -100,6 +100,8 @@ public record DeletedStores(ApiClient api, String project) {
             request(store.project(), store.id(), "restore");
             if (timeout != null) {
                 awaitRestore(store, timeout);
+                listener.progress("  The " + store.title() + " is starting.");
+                awaitReady(store, timeout);
             }
             listener.done((timeout == null ? "restoring " : "restored  ") + store.title());
             return store;
@@ -113,7 +115,8 @@ public record DeletedStores(ApiClient api, String project) {
                 .changes("The " + store.title() + " of project '" + store.project() + "', which was deleted at "
                         + store.deletedAt() + ", is erased and can no longer be restored.");
         if (store.kind().equals(StoreKind.DATABASE.word())) {
-            plan.stays("Backups that were not deleted with the database stay.");
+            plan.stays("Backups that were not deleted with the database stay until you delete their archive.")
+                    .costs("An archive in the zone is charged until then.");
         } else if (store.kind().equals(StoreKind.BUCKET.word())) {
             plan.stays("If object lock protects objects, the bucket stays until their protection ends.");
         }
@@ -189,6 +192,18 @@ public record DeletedStores(ApiClient api, String project) {
                     "The " + store.title() + " was not restored. "
                             + left.at("/status/message").asText("It is being erased."));
         }
+    }
+
+    private void awaitReady(DeletedStoreView store, Duration timeout) {
+        var _ = new ObjectStates(api, collection(store.project(), store.kind() + "s"), store.name())
+                .await(
+                        timeout,
+                        found -> found.filter(resource ->
+                                resource.at("/status/phase").asText().equals("Ready")))
+                .orElseThrow(() -> new StateMeshException(
+                        DeletedStoreErrors.TIMEOUT,
+                        "The " + store.title() + " is restored, but not ready after " + timeout.toSeconds() + " s.",
+                        "kubectl describe " + store.kind() + " " + store.name()));
     }
 
     private static String path(String project) {
