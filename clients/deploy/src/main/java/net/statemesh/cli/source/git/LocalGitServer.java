@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import net.statemesh.api.LocalNames;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,8 @@ public final class LocalGitServer {
     public static List<List<String>> settings(GitAddress address, @Nullable String routerAuthorityPem, Path work)
             throws IOException {
         String[] hostAndPort = address.server().replaceFirst(".*//", "").split(":", 2);
-        if (!LocalNames.isLocal(hostAndPort[0])) {
+        // The builder's image lacks the API module, so only constants of LocalNames are available here.
+        if (!hostAndPort[0].toLowerCase(Locale.ROOT).endsWith(".localhost")) {
             return List.of();
         }
         String port = hostAndPort.length == 2 ? hostAndPort[1] : "443";
