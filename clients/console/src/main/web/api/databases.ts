@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { quantity } from "../core/format";
-import { Problem } from "../core/problem";
 import type { RecoveryWindow } from "../core/recovery";
 import { change } from "./kube";
 import type { Application, Condition, Resource } from "./resources";

@@ -10,4 +10,3 @@ const claimOf = (machine: VirtualMachine, disk: VirtualMachine["spec"]["disks"][
 /** The machine that has a claim as one of its disks. */
 export const machineOf = (claim: Claim, machines: VirtualMachine[]) =>
   machines.find((machine) => machine.spec.disks.some((disk) => claimOf(machine, disk) === claim.metadata.name));
-

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { deepEqual, equal, throws } from "node:assert/strict";
+import { deepEqual, equal } from "node:assert/strict";
 import { test } from "node:test";
-import { type Database, presentSize, requireNoRestoreFrom } from "../../../main/web/api/databases";
+import { type Database, presentSize } from "../../../main/web/api/databases";
 import { consoleText } from "../../../main/web/core/advice";
 import { commandLine, commandWords } from "../../../main/web/core/commands";
 import { planLines } from "../../../main/web/core/labels";

@@ -6,8 +6,6 @@ import type { Resource } from "../../api/resources";
 import { bytes, quantity, words } from "../../core/format";
 import { link } from "../../core/route";
 import type { Scope } from "../../shell/scope";
-import { DeleteButton } from "../../ui/actions";
-import { FormButton } from "../../ui/actions";
 import { DeletionButton } from "../../ui/deletion";
 import { Empty, Loaded } from "../../ui/feedback";
 import { usePoll, useWatch } from "../../ui/hooks";

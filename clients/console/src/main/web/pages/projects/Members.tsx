@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
-import { request } from "../../api/http";
 import { login } from "../../api/state";
 import { words } from "../../core/format";
 import { link, pathOf } from "../../core/route";
 import { go } from "../../shell/location";
 import type { Scope } from "../../shell/scope";
-import { FormButton } from "../../ui/actions";
+import { DialogButton } from "../../ui/actions";
 import { DeletionButton } from "../../ui/deletion";
-import { DeleteButton, DialogButton } from "../../ui/actions";
 import { Empty, Loaded } from "../../ui/feedback";
 import { Field } from "../../ui/fields";
 import { usePoll } from "../../ui/hooks";

@@ -2,11 +2,9 @@
 import { DATABASE_LABEL } from "../../api/databases";
 import { kubePath } from "../../api/kube";
 import { type Claim, OBJECT_SERVER, type VirtualMachine, type Volume } from "../../api/resources";
-import { deleteUnused, isVolume, machineOf } from "../../api/volumes";
-import { growDisk, growVolume, isVolume, machineOf } from "../../api/volumes";
+import { isVolume, machineOf } from "../../api/volumes";
 import { bytes, quantity } from "../../core/format";
 import type { Scope } from "../../shell/scope";
-import { DeleteButton } from "../../ui/actions";
 import { DeletionButton } from "../../ui/deletion";
 import { Empty, Loaded } from "../../ui/feedback";
 import { NameField, SizeField } from "../../ui/fields";
