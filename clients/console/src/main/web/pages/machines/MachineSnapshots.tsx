@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
+
 import { kubePath } from "../../api/kube";
 import type { VirtualMachine, Volume } from "../../api/resources";
 import type { Scope } from "../../shell/scope";
-import { Field, NameField } from "../../ui/fields";
+import { Field } from "../../ui/fields";
 import { useWatch } from "../../ui/hooks";
 import { Card } from "../../ui/layout";
 import { OperationButton } from "../../ui/operations";
 import { Table } from "../../ui/Table";
 import { Time } from "../../ui/values";
+import { SnapshotButton } from "../storage/SnapshotButton";
 
 export function MachineSnapshots({ scope, machine }: { scope: Scope; machine: VirtualMachine }) {
   const { name } = machine.metadata;
@@ -16,19 +18,7 @@ export function MachineSnapshots({ scope, machine }: { scope: Scope; machine: Vi
   // A restore leaves the earlier snapshots on the volume that it replaces.
   const isRoot = (claim = "") => claim === root?.volume || claim.replace(/-r\d+$/, "") === `${name}-${root?.name}`;
   const snapshots = volumes.data?.flatMap(({ status }) => (isRoot(status?.claim) && !status?.deletedAt && status?.snapshots) || []) ?? [];
-  const take = (
-    <OperationButton
-      project={scope.name}
-      operation="snapshot-machine"
-      input={(form) => ({ machine: name, name: form.name })}
-      label="Snapshot"
-      title={`Take a snapshot of ${name}`}
-      submit="Take snapshot"
-      confirmation="The snapshot has been taken."
-    >
-      <NameField maxLength={40} />
-    </OperationButton>
-  );
+  const take = <SnapshotButton project={scope.name} kind="machine" name={name} />;
   const restore = (snapshot: string) => (
     <OperationButton
       project={scope.name}

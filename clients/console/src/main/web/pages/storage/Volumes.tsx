@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+
 import { DATABASE_LABEL } from "../../api/databases";
 import { kubePath } from "../../api/kube";
 import { type Claim, OBJECT_SERVER, type VirtualMachine, type Volume } from "../../api/resources";
@@ -7,12 +8,13 @@ import { bytes, quantity } from "../../core/format";
 import type { Scope } from "../../shell/scope";
 import { DeletionButton } from "../../ui/deletion";
 import { Empty, Loaded } from "../../ui/feedback";
-import { NameField, SizeField } from "../../ui/fields";
+import { SizeField } from "../../ui/fields";
 import { useWatch } from "../../ui/hooks";
 import { Card, Facts, Page } from "../../ui/layout";
 import { OperationButton } from "../../ui/operations";
 import { Table } from "../../ui/Table";
 import { Meter, Status, Time } from "../../ui/values";
+import { SnapshotButton } from "./SnapshotButton";
 import { BackupButtons, BackupTable, backupFacts, DeletedVolumes, RestoreButton, RestoreFromFolder } from "./VolumeBackups";
 
 function VolumeCard({ scope, claim, volume, machine }: { scope: Scope; claim: Claim; volume?: Volume; machine?: VirtualMachine }) {
@@ -22,19 +24,7 @@ function VolumeCard({ scope, claim, volume, machine }: { scope: Scope; claim: Cl
   const growth = machine ? `The size of the disk that ${machine.metadata.name} sees` : `More than ${bytes(size)}`;
   const actions = (
     <>
-      {volume && (
-        <OperationButton
-          project={scope.name}
-          operation="take-snapshot"
-          input={(form) => ({ volume: name, name: form.name })}
-          label="Snapshot"
-          title={`Take a snapshot of ${name}`}
-          submit="Take snapshot"
-          confirmation="The snapshot has been taken."
-        >
-          <NameField maxLength={40} />
-        </OperationButton>
-      )}
+      {volume && <SnapshotButton project={scope.name} kind="volume" name={name} />}
       {volume && <BackupButtons volume={volume} />}
       <OperationButton
         project={scope.name}
